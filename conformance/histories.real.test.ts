@@ -19,7 +19,7 @@ describe("zookeeper-3.9.4", () => {
   test.each(recordings)("history $seed with faults $faults is legal", async (recording) => {
     const { lines } = await recorder.record(recording)
     const report = judgeHistory(historyOf(lines))
-    expect(report, report.verdict === "allowed" ? "" : lines.join("\n")).toMatchObject({ verdict: "allowed" })
+    expect(report, report.verdict === "passed" ? "" : lines.join("\n")).toMatchObject({ verdict: "passed" })
     expect(report.operations).toBeGreaterThan(30)
   })
 })

@@ -34,6 +34,7 @@ const transactionNarrowings = { "transactions.producers": prefix, "transactions.
 
 /** For Kafka in both modes. */
 export const clusterFitting: TraceFitting = {
+  slowTimers: ["kafka.autoLeaderRebalance"],
   sizes: ["kafka.brokers", "kafka.brokerIds", "kafka.topics.orders.replicationFactor", "transactions.application"],
   narrowings: {
     ...timingNarrowings,
@@ -63,6 +64,7 @@ function toKraftStep({ action, choice }: Step): Step {
 
 /** Most bugs of replication are older than KRaft. Their traces carry over if the controller acts within other steps. */
 export const kraftFitting: TraceFitting = {
+  slowTimers: ["kafka.autoLeaderRebalance"],
   ...clusterFitting,
   borrowed: {
     model: "cluster",

@@ -8,5 +8,4 @@ await runSubcommand("generate", {
   corpus: ["The figures and traces of all bugs, or of those that you name", () => import("./run-corpus.ts")],
   obstacles: ["Why the trace of a bug cannot run on real servers", () => import("./write-obstacles.ts")],
   kernel: ["The WebAssembly of the search kernel", () => import("./write-kernel.ts")],
-  interfaces: ["The exports, flags and JSON fields that a release adds", () => import("./write-interfaces.ts")],
 })

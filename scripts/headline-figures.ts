@@ -14,7 +14,7 @@ export function headlineFigures(): string {
   const tlc = measured(workload, "TLC, 1 worker")
   return [
     `- The model reproduces **${released} bugs** of Kafka and ZooKeeper releases, each in a scenario written for it. Some were never confirmed on real servers.`,
-    `- When it is not given a bug's scenario, \`quorate check\` finds **${blind.in30}** of a sample of ${blind.bugs} catalogued bugs within 30 s of CPU time. A suite with \`search: "full"\` finds **${suite.in30}**. The sample has no transactions, groups or compaction.`,
+    `- When it is not given a bug's scenario, \`quorate check\` finds **${blind.in30}** of a sample of ${blind.bugs} catalogued bugs within 30 s of CPU time. A suite finds **${suite.in30}**. The sample has no transactions, groups or compaction.`,
     `- An exhaustive search of a KIP-320 model that we optimized for speed, with ${ours.states} states, takes **${ours.seconds} s** on one thread. Spin takes ${spin.seconds} s, and TLC ${tlc.seconds} s. The full cluster model is much slower per state.`,
   ].join("\n")
 }

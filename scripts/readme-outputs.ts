@@ -60,7 +60,7 @@ export function incidentOutput(): string {
   try {
     writeFileSync(join(cwd, "incident.yaml"), findExample("yaml", "events:"))
     const output = printed(["replay", "incident.yaml"], cwd)
-    return `$ npx quorate replay incident.yaml\n${excerpt(output, /^- allowed-loss/, /^ {2}Lost:/)}`
+    return `$ npx quorate replay incident.yaml\n${excerpt(output, /^✗ violated/, /^ {2}Lost:/)}`
   } finally {
     rmSync(cwd, { recursive: true, force: true })
   }

@@ -18,7 +18,15 @@ const topics = {
   solo: { replicationFactor: 1, startIndex: 1, expandsTo: 2 },
   wide: { replicationFactor: 3, exists: false },
 }
-const kafkaConfig = { brokers: 2, spareBrokers: 1, "min.insync.replicas": 1, topics }
+const kafkaConfig = {
+  brokers: 2,
+  spareBrokers: 1,
+  "min.insync.replicas": 1,
+  // Only the events may move a leader or create a topic.
+  "auto.leader.rebalance.enable": false,
+  "auto.create.topics.enable": false,
+  topics,
+}
 
 const requestsFor = (topic: string): readonly string[] => [
   ...["add-partition", "elect-preferred", "elect-unclean", "cancel-reassignment"].map((word) => `${word} ${topic}`),

@@ -65,7 +65,7 @@ const trials: Record<FailureCauseName, Trial> = {
   "concurrent-keys": { plan: at("fail"), options: { properties: ["order"], records: sameKey } },
   "repeated-insert": { plan: killBefore("OffsetCommit"), options: { ...stored, ...exact, output: undefined } },
   "no-transaction": { plan: at("kill", "Produce"), options: exact },
-  "no-idempotence": { plan: at("lose-answer", "Produce"), options: exact },
+  "no-idempotence": { plan: at("lose-response", "Produce"), options: exact },
 }
 
 test.concurrent.for(Object.keys(trials) as FailureCauseName[])(
@@ -77,7 +77,7 @@ test.concurrent.for(Object.keys(trials) as FailureCauseName[])(
       runFaultPlan(command, plan, { ...common, ...options, lossTimeout, timeout }),
       runFaultPlan([...command, "fixed"], plan, { ...common, ...options }),
     ])
-    expect(buggy.failure?.cure, buggy.failure?.story.join("\n") ?? buggy.reason).toBe(failureCauses[name].fix)
-    expect(fixed, fixed.failure?.story.join("\n") ?? fixed.reason).toMatchObject({ verdict: "passed", fired: plan })
+    expect(buggy.failure?.fix, buggy.failure?.timeline.join("\n") ?? buggy.reason).toBe(failureCauses[name].fix)
+    expect(fixed, fixed.failure?.timeline.join("\n") ?? fixed.reason).toMatchObject({ verdict: "passed", fired: plan })
   },
 )

@@ -8,7 +8,7 @@ import { applicationBugs, testApplicationBug } from "./application-bugs.ts"
 import { type ClientBug, clientBugs, installClientProgram, showsBug } from "./client-bugs.ts"
 
 test.concurrent.for([
-  ["faulty", { failure: { promise: "same-as-baseline" } }],
+  ["faulty", { failure: { property: "same-as-baseline" } }],
   ["fixed", { verdict: "passed" }],
 ] as const)("the %s counter restores from a compacted changelog", async ([argument, result], { expect }) => {
   const command = [...installProgram(libraries.librdkafka, join(packageRoot, "examples/chaos/counting.py")), argument]
@@ -31,7 +31,7 @@ test.concurrent.for(["own-offset", "latest"])(
   "the bug %s is found, and its fixed version is not blamed",
   async (name, { expect }) => {
     const { failure, ...rest } = await testApplicationBug(name, false, { parallel: 4, faults: ["kill", "stop"] })
-    expect(failure?.promise, JSON.stringify(rest)).toBe(applicationBugs[name]?.[1])
+    expect(failure?.property, JSON.stringify(rest)).toBe(applicationBugs[name]?.[1])
     expect((await testApplicationBug(name, true, { plan: failure?.plan, runs: 2 })).failure).toBeUndefined()
   },
 )

@@ -136,4 +136,4 @@ export function installClientProgram(
 }
 
 export const showsBug = ({ sign }: ClientBug, { failure }: Pick<FaultRun, "failure">): boolean =>
-  failure !== undefined && sign.test([failure.promise, ...failure.story, ...failure.output].join("\n"))
+  failure !== undefined && sign.test([failure.property, ...failure.timeline, ...failure.output].join("\n"))

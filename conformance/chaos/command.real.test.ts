@@ -35,8 +35,11 @@ test.concurrent.for(Object.entries(examples))(
       ...command,
       "<b>",
     )
-    const { failure, saved } = JSON.parse(found.out)
-    expect([found.code, failure.promise]).toEqual([1, "at-least-once"])
+    const {
+      violations: [failure],
+      saved,
+    } = JSON.parse(found.out)
+    expect([found.code, failure.property]).toEqual([1, "at-least-once"])
     expect(readFileSync(join(cwd, `${name}.xml`), "utf8")).toContain('failures="1"')
     expect(readFileSync(join(cwd, `${name}.html`), "utf8")).toContain(failure.says)
     expect(readFileSync(join(cwd, `${name}.html`), "utf8")).not.toContain("<b>")

@@ -21,13 +21,13 @@ const turns = installLockProgram(lockBugs["go-zookeeper-229"], false)
 
 test.concurrent("the example has two leaders, and its fixed version passes the same fault", async ({ expect }) => {
   const { failure } = await testLocks(scheduler, { faults: ["silence"], parallel: 2 })
-  expect(failure).toMatchObject({ promise: "one-leader", plan: [{ kind: "silence" }] })
+  expect(failure).toMatchObject({ property: "one-leader", plan: [{ kind: "silence" }] })
   await assertLocks([...scheduler, "fixed"], { plan: failure?.plan, runs: 1 })
 })
 
 test.concurrent("the sweep finds the request after which go-zookeeper leaves its node", async ({ expect }) => {
   const { failure } = await testLocks(turns, { faults: ["lose-request"], timeout: 10 })
-  expect(failure).toMatchObject({ promise: "leads-again", plan: [{ kind: "lose-request" }] })
+  expect(failure).toMatchObject({ property: "leads-again", plan: [{ kind: "lose-request" }] })
 })
 
 const advised = installProgram(libraries.kazoo, join(packageRoot, "conformance/locks/programs/advised.py"))
@@ -79,7 +79,7 @@ test.concurrent.for(Object.entries(variants))(
     ])
     const bug = name === "busy-leader" ? "ignored-silence" : (name as keyof typeof lockFixes)
     const failure = hasFailed(faulty) ? buildLockFailure(faulty, createLockSetup(advised, options)) : faulty.undecided
-    expect(failure).toHaveProperty("cure", lockFixes[bug])
+    expect(failure).toHaveProperty("fix", lockFixes[bug])
     expect(fixed.violation ?? fixed.undecided).toBeUndefined()
     expect(fixed.fired).toEqual(options.plan)
   },

@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { Kafka, logLevel, Partitioners } from "kafkajs"
-import { test } from "vitest"
+import { expect, test } from "vitest"
 import { defaultFaults } from "../../src/commands/chaos/faults/table.ts"
 import {
   type ApplicationContext,
@@ -63,12 +63,12 @@ test.concurrent.for([
   ["catches-up", "pauses for good", once("fail")],
   ["order", "does not wait", once("slow")],
   ["clean-rebalance", "never commits", once("stop")],
-  ["exactly-once", "has no transactions", once("lose-answer")],
+  ["exactly-once", "has no transactions", once("lose-response")],
   ["commits-catch-up", "never commits", []],
   ["never-crashes", "crashes", once("fail")],
 ] as const)("%s is violated by an application that %j", async ([property, bug, plan], { expect }) => {
   expect(await runFaultPlan(billing(bug), plan, { ...topics, properties: [property], timeout: 8 })).toMatchObject({
-    failure: { promise: property },
+    failure: { property },
   })
 })
 
@@ -87,7 +87,7 @@ test.concurrent.for([
   }
   const plan = once(kind, acks === 1 ? "Produce" : "record", count)
   expect(await testApplication(writer, { output: "orders", plan, parallel: 2 })).toMatchObject({
-    failure: { promise: "nothing-lost" },
+    failure: { property: "nothing-lost" },
   })
 })
 
@@ -152,4 +152,62 @@ test.concurrent("the record that kafkajs loses is found, and shrunk to one fault
   await expect(
     assertApplication(twoAtOnce, { output: "orders", faults: ["lose-response", "move-leaders"] }),
   ).rejects.toThrow(/nothing-lost.*the response is lost.*Faults: lose-response(\.|, shrunk)/s)
+})
+
+/** Writes each invoice in a transaction. With `isAtomic`, the offset is part of it. */
+const transactional = (isAtomic: boolean) => async (app: ApplicationContext) => {
+  const producer = clientOf(app).producer({ createPartitioner, transactionalId: "billing", maxInFlightRequests: 1 })
+  const retry = { restartOnFailure: async () => false }
+  const consumer = clientOf(app).consumer({ groupId: "billing", maxWaitTimeInMs: 200, retry })
+  consumer.on(consumer.events.CRASH, ({ payload }) => app.crash(payload.error))
+  await producer.connect()
+  // The first transaction initialises the producer, which ends that of its predecessor before an offset is fetched.
+  await (await producer.transaction()).abort()
+  await consumer.subscribe({ topic: "orders", fromBeginning: true })
+  await consumer.run({
+    autoCommit: !isAtomic,
+    async eachMessage({ topic, partition, message: { key, offset } }) {
+      const transaction = await producer.transaction()
+      await transaction.send({ topic: "invoices", messages: [{ key, value: "invoice" }] })
+      const topics = [{ topic, partitions: [{ partition, offset: `${Number(offset) + 1}` }] }]
+      if (isAtomic) await transaction.sendOffsets({ consumerGroupId: "billing", topics })
+      await transaction.commit()
+    },
+  })
+  return () => consumer.disconnect().then(producer.disconnect)
+}
+
+test.concurrent.for([
+  [false, {}, { failure: { property: "exactly-once", accept: "--skip-property exactly-once" } }],
+  [false, { skipProperties: ["exactly-once"] }, { verdict: "passed" }],
+  [true, {}, { verdict: "passed" }],
+] as const)("transactions enable exactly-once (with offsets: %s, %j)", async ([isAtomic, options, run], { expect }) => {
+  const plan = once("kill", "EndTxn", 3)
+  expect(await runFaultPlan(transactional(isAtomic), plan, { ...topics, ...options })).toMatchObject({
+    ...run,
+    fired: plan,
+  })
+})
+
+test.concurrent.for([
+  [undefined, { failure: { says: expect.stringContaining("missing from shipments"), accept: "--expect any-output" } }],
+  ["any-output", { verdict: "passed" }],
+] as const)("a commit between two outputs loses the second (expect: %s)", async ([mode, run], { expect }) => {
+  async function splitting(app: ApplicationContext) {
+    const producer = clientOf(app).producer({ createPartitioner })
+    const consumer = clientOf(app).consumer({ groupId: "billing", maxWaitTimeInMs: 200 })
+    await producer.connect()
+    await consumer.subscribe({ topic: "orders", fromBeginning: true })
+    await consumer.run({
+      autoCommit: false,
+      async eachMessage({ topic, partition, message: { key, offset } }) {
+        await producer.send({ topic: "invoices", messages: [{ key, value: "invoice" }] })
+        await consumer.commitOffsets([{ topic, partition, offset: `${Number(offset) + 1}` }])
+        await producer.send({ topic: "shipments", messages: [{ key, value: "shipment" }] })
+      },
+    })
+    return () => consumer.disconnect().then(producer.disconnect)
+  }
+  const options: ChaosOptions = { input: "orders", output: ["invoices", "shipments"], expect: mode }
+  expect(await runFaultPlan(splitting, once("kill", "OffsetCommit"), options)).toMatchObject(run)
 })

@@ -40,7 +40,7 @@ test("real brokers confirm that an ignored send error loses a record, and the co
     doubts: [],
     verdict: "violated",
     servers: { release: "kafka-4.4.0", count: 3 },
-    failure: { promise: "at-least-once" },
+    failure: { property: "at-least-once" },
   })
   const confirmation = report.failure?.confirmation
   expect(confirmation?.control?.["at-least-once"]).toBeGreaterThan(0)

@@ -13,8 +13,8 @@ test("real ZooKeeper confirms the two leaders of the example", async () => {
   expect(report).toMatchObject({
     doubts: [],
     servers: { release: "zookeeper-3.9.4", count: 3 },
-    failure: { promise: "one-leader", confirmation: { control: { "one-leader": expect.any(Number) } } },
+    failure: { property: "one-leader", confirmation: { control: { "one-leader": expect.any(Number) } } },
   })
-  const timeline = report.failure?.timeline?.entries.map(({ says }) => says).join("\n")
-  expect(timeline).toMatch(/a session of (instance \d+) ends.* of \1 is deleted.*leads with token/s)
+  const chart = report.failure?.chart?.entries.map(({ says }) => says).join("\n")
+  expect(chart).toMatch(/a session of (instance \d+) ends.* of \1 is deleted.*leads with token/s)
 })

@@ -104,7 +104,7 @@ test.concurrent("a dual write that skips stored records loses their event", asyn
   const { failure } = await runFaultPlan(unsafe, at("dependency-lose-response", "dependency"), { ...stored, ...topics })
   expect(failure).toMatchObject({
     says: expect.stringMatching(/is in the results, but missing from invoices/),
-    cure: expect.stringContaining("outbox"),
+    fix: expect.stringContaining("outbox"),
   })
   expect(readFileSync(`${failure?.logs}`, "utf8")).toContain("the response is lost")
 })
@@ -129,7 +129,7 @@ test.concurrent("the bytes that the load produces are the input", async ({ expec
     const messages = [..."abcdefgh"].map((key) => ({ key, value: Buffer.from("00c801", "hex") }))
     one.connect().then(() => one.send({ topic: "orders", messages })).then(one.disconnect)'`
   const strict = consuming(async (id, { send }, message) => message?.value?.toString("hex") === "00c801" && send(id))
-  expect(await runFaultPlan(strict, at("lose-answer"), { ...topics, load })).toMatchObject({
+  expect(await runFaultPlan(strict, at("lose-response"), { ...topics, load })).toMatchObject({
     verdict: "passed",
     checks: { "at-least-once": 8 },
   })
@@ -164,7 +164,7 @@ test.concurrent("instances that clash over a port run one at a time, and no seco
     await testApplication(exclusive, { ...topics, faults: ["second-instance", "move-leaders"], runs: 2 }),
   ).toMatchObject({
     fired: { "second-instance": 0, "move-leaders": 1 },
-    doubts: [expect.stringMatching(/second-instance could not be injected.*\{port\}/)],
+    doubts: [{ says: expect.stringMatching(/second-instance could not be injected.*\{port\}/) }],
     notes: expect.arrayContaining([expect.stringContaining("clash over a port")]),
   })
 })
@@ -190,11 +190,11 @@ test.concurrent("with keepGoing, each distinct failure is listed, and announced 
       .catch(swallow),
   )
   const seen: string[] = []
-  const { failure, otherFailures = [] } = await testApplication(careless, {
+  const { violations } = await testApplication(careless, {
     ...{ ...stored, ...topics, timeout: 4, faults: ["fail", "dependency-drop"], runs: 3, parallel: 2, keepGoing: true },
-    onFailure: ({ promise }) => seen.push(promise),
+    onFailure: ({ property }) => seen.push(property),
   })
-  expect([failure, ...otherFailures].map((one) => one?.plan[0]?.kind).sort()).toEqual(["dependency-drop", "fail"])
+  expect(violations.map((one) => one.plan[0]?.kind).sort()).toEqual(["dependency-drop", "fail"])
   expect(seen).toHaveLength(2)
 })
 
@@ -211,9 +211,9 @@ test.concurrent.for([
   }
   const seen: string[] = []
   const options = { ...topics, timeout: 5, plan: at("fail", "record"), runs: 1, parallel: 5 }
-  expect(await testApplication(backsOff, { ...options, onFailure: ({ promise }) => seen.push(promise) })).toMatchObject(
-    { verdict },
-  )
+  expect(
+    await testApplication(backsOff, { ...options, onFailure: ({ property }) => seen.push(property) }),
+  ).toMatchObject({ verdict })
   expect(seen).toEqual(["catches-up"])
 })
 

@@ -45,13 +45,13 @@ async function replay(profile: string): Promise<FaultRun> {
 test("the Spring example loses an order under the saved fault, and the report shows the swallowed error", async () => {
   const { verdict, reason, failure } = await replay("default")
   expect(verdict, reason).toBe("violated")
-  expect(failure?.promise).toBe("at-least-once")
-  expect(failure?.excerpt?.join("\n")).toContain(`Could not save ${failure?.timeline?.record}`)
+  expect(failure?.property).toBe("at-least-once")
+  expect(failure?.excerpt?.join("\n")).toContain(`Could not save ${failure?.chart?.record}`)
 })
 
 test("its fix passes under the same fault", async () => {
   const { verdict, reason, failure } = await replay("fixed")
-  expect(verdict, failure?.story.join("\n") ?? reason).toBe("passed")
+  expect(verdict, failure?.timeline.join("\n") ?? reason).toBe("passed")
 })
 
 test("the guide shows its config file", () => {

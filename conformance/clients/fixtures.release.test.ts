@@ -45,7 +45,7 @@ test("the CI recipe for chaos fails on a lost record, and writes its files", () 
   cpSync(join(packageRoot, "examples/chaos/invoices.mjs"), join(folder, "app.mjs"))
   expect(shell(folder, chaos)).toEqual([1, expect.stringContaining("at-least-once")])
   expect(readFileSync(join(folder, "chaos.xml"), "utf8")).toContain("<failure")
-  expect(readFileSync(join(folder, "failure.json"), "utf8")).toContain("quorate-chaos/1")
+  expect(readFileSync(join(folder, "failure.json"), "utf8")).toContain("quorate-chaos/2")
 })
 
 test("the CI recipe for survive fails on a single broker", () => {

@@ -86,7 +86,7 @@ test.concurrent.for(tours)(
         .join(" "),
     ).toBe("r0 r1 r2 r3 r4 t0 t2 last")
     const steps = out.split("\n").map((line) => line.split(" "))
-    expect(judgeHistory(historyFrom(steps)), out).toMatchObject({ verdict: "allowed" })
+    expect(judgeHistory(historyFrom(steps)), out).toMatchObject({ verdict: "passed" })
     expect(judgeHistory(historyFrom(steps.filter(([, , value]) => value !== "r2"))).verdict).toBe("violated")
   },
 )

@@ -26,7 +26,7 @@ describe.each([
     const rows: string[] = []
     const { isViolated, history } = await finding.reproduce({ release, isControl, say: (row) => rows.push(row) })
     const { violation } = judgeHistory(historyOf(history.lines))
-    return { isViolated, property: violation?.promise?.name, table: rows.join("\n"), last: rows.at(-1)?.split("  ")[0] }
+    return { isViolated, property: violation?.property, table: rows.join("\n"), last: rows.at(-1)?.split("  ")[0] }
   }
 
   test.concurrent("real Kafka shows one of the two records of a transaction", async ({ expect }) => {

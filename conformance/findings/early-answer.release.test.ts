@@ -11,7 +11,7 @@ test.concurrent("a leader that knows of a larger min.insync.replicas too late ac
 
   const { violation } = judgeHistory(historyOf(history.lines))
   expect(isViolated).toBe(true)
-  expect(violation?.promise?.name).toBe("acknowledged-records-survive")
+  expect(violation?.property).toBe("acknowledged-records-survive")
 })
 
 test.concurrent("a leader that knows of it in time does not acknowledge that record", async ({ expect }) => {

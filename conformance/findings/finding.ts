@@ -1,4 +1,5 @@
-import { historyOf, judgeHistory } from "../../src/index.ts"
+import { historyOf } from "../../src/index.ts"
+import { checkResponses } from "../../src/oracle/history/judge-history.ts"
 import type { KafkaRelease, ServerRelease } from "../../src/real-servers/releases.ts"
 import type { HistoryRecorder } from "../../src/wire/recorder/history.ts"
 
@@ -41,14 +42,14 @@ export interface ReproducibleFinding<
 
 /** Whether the clients of a run saw Kafka violate a property. */
 export function judgeRun(history: HistoryRecorder, logs: readonly string[]): RecordedFindingResult {
-  const { verdict, violation } = judgeHistory(historyOf(history.lines))
+  const { verdict, violation } = checkResponses(historyOf(history.lines))
   const clients = (violation?.matters ?? []).map(
     ({ process, request, answer: response }) => `  client ${process} ${request} → ${response}`,
   )
   const summary =
-    verdict === "allowed"
+    verdict === "passed"
       ? "a correct system could give all these responses."
-      : (violation?.promise?.says ?? "no correct system gives these responses.")
+      : (violation?.description ?? "no correct system gives these responses.")
   const result = [`${verdict}: ${summary}`, ...clients]
-  return { isViolated: verdict !== "allowed", result, logs, history }
+  return { isViolated: verdict !== "passed", result, logs, history }
 }

@@ -19,7 +19,7 @@ test.each([
   const { verdict, violation } = judge(name)
 
   expect(verdict).toBe("violated")
-  expect(violation?.promise?.name).toBe(property)
+  expect(violation?.property).toBe(property)
   expect(violation?.matters[0]?.request).toContain(lost)
-  expect(judge(`${name}-control`).verdict).toBe("allowed")
+  expect(judge(`${name}-control`).verdict).toBe("passed")
 })

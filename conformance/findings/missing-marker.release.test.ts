@@ -15,5 +15,5 @@ test.concurrent.for([
   expect(logs.join("\n")).toMatch(/Couldn't find leader endpoint for partitions .*orders-0/)
   expect(rows.join("\n")).toContain("read_committed returns p1, and orders is stuck")
   expect(rows.at(-1)).toContain("o1 o2 ABORT")
-  expect(judgeHistory(historyOf(history.lines)).violation?.promise?.name).toBe("acknowledged-records-survive")
+  expect(judgeHistory(historyOf(history.lines)).violation?.property).toBe("acknowledged-records-survive")
 })

@@ -25,7 +25,7 @@ async function perform<Seen extends FindingResult>(script: ProducerScript<Seen>,
   return { ...(await runProducerScript(cluster, script, { isControl, say }, `${++runs}`)), rows }
 }
 
-const brokenIn = ({ history }: RecordedFindingResult) => judgeHistory(historyOf(history.lines)).violation?.promise?.name
+const brokenIn = ({ history }: RecordedFindingResult) => judgeHistory(historyOf(history.lines)).violation?.property
 
 const reads = (orders: string, payments: string) => [
   `read_committed returns from orders: ${orders}`,

@@ -11,7 +11,7 @@ test.concurrent("a leader that reads a higher min.insync.replicas with a smaller
 
   const { violation } = judgeHistory(historyOf(history.lines))
   expect(isViolated).toBe(true)
-  expect(violation?.promise?.name).toBe("acknowledged-records-survive")
+  expect(violation?.property).toBe("acknowledged-records-survive")
   expect(violation?.matters.map(({ request }) => request)).toContain("sends r1 to orders-0 with acks=all")
   // The leader logs this for each AlterPartition response, which is the path of early-answer.
   expect(logs.filter((line) => /^broker 1: .*ISR updated/.test(line))).toEqual([])

@@ -12,14 +12,14 @@ const judge = (lines: readonly string[]) => judgeHistory(historyOf(lines))
 
 test("judge rejects the commit of a producer that was fenced", () => {
   const { verdict, violation } = judge(linesOf("returning-producer"))
-  expect([verdict, violation?.promise?.name]).toEqual(["violated", "successors-fence"])
+  expect([verdict, violation?.property]).toEqual(["violated", "successors-fence"])
 })
 
 test("without the requests of the successor, it still rejects the history for the lost record", () => {
   const { violation } = judge(linesOf("returning-producer").filter((line) => !line.includes('"process":"B"')))
-  expect(violation?.promise?.name).toBe("acknowledged-records-survive")
+  expect(violation?.property).toBe("acknowledged-records-survive")
 })
 
 test("judge allows the history of the control run", () => {
-  expect(judge(linesOf("returning-producer-control")).verdict).toBe("allowed")
+  expect(judge(linesOf("returning-producer-control")).verdict).toBe("passed")
 })

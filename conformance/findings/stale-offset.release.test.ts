@@ -10,7 +10,7 @@ test.concurrent("an application that rewinds at a deposed coordinator commits tw
   const { isViolated, logs, history } = await staleOffset.reproduce({ ...attempt, isControl: false })
 
   expect([isViolated, logs]).toEqual([true, ["read_committed returns p1 p3 p4"]])
-  expect(judgeHistory(historyOf(history.lines)).violation?.promise?.name).toBe("processed-once")
+  expect(judgeHistory(historyOf(history.lines)).violation?.property).toBe("processed-once")
 })
 
 test.concurrent("it commits one for each if that coordinator has resigned", async ({ expect }) => {

@@ -14,7 +14,7 @@ describe.each([missedEpochTrace, removedReplicaTrace])("$name", (finding) => {
     const { violation } = judgeHistory(historyOf(history.lines))
     expect(staged).toEqual({ answer: "reproduced", shown: expect.stringContaining("acknowledged record 1") })
     expect(isViolated).toBe(true)
-    expect(violation?.promise?.name).toBe("acknowledged-records-survive")
+    expect(violation?.property).toBe("acknowledged-records-survive")
     expect(violation?.matters.map(({ request }) => request)).toContain("sends 1 to orders-0 with acks=all")
   })
 

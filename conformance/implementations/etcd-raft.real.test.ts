@@ -41,7 +41,9 @@ test.each([
   ["volatile-log", /^(acknowledged-writes-survive|majority-acknowledges-writes|every-node-catches-up)/, 3],
   ["half-quorum", /^minority/, 4],
 ])("the planted bug %s is found and shrunk", async (bug, rule, nodes) => {
-  const { difference } = await check(program, "-bug", bug)
+  const {
+    violations: [difference],
+  } = await check(program, "-bug", bug)
   expect(difference).toMatchObject({ rule: expect.stringMatching(rule), run: { nodes } })
   expect(difference.run.events.length).toBeLessThanOrEqual(8)
 })
@@ -52,7 +54,7 @@ describe("with the subject nodes", () => {
 
   test("etcd's Raft passes, with snapshots, reads and changes of voters", async () => {
     const report = await checkWith(["--known", join(example, "nodes/removed-leader.json")], nodes)
-    expect(report.difference).toBeUndefined()
+    expect(report.violations[0]).toBeUndefined()
     expect(report.cutShort).toBeLessThan(10)
     expect(report).toMatchObject({ verdict: "passed", runs: 1800, unused: [], notes: [] })
     expect(report.leftOut).toEqual(["changeVoters", "addLearner"])
@@ -67,20 +69,20 @@ describe("with the subject nodes", () => {
   })
 
   test("without CheckQuorum and PreVote, a new voter with a higher term stalls a majority", async () => {
-    expect(await replay("stuck-voter.json", nodes, "-defaults")).toMatch(/^✗ majority-acknowledges-writes/)
+    expect(await replay("stuck-voter.json", nodes, "-defaults")).toMatch(/^✗ violated: majority-acknowledges-writes/)
     expect(await replay("stuck-voter.json", nodes)).toMatch(/^✓/)
   })
 
   test("a leader that has applied its own removal stalls a majority that needs its vote", async () => {
     expect(await replay("removed-leader.json", nodes)).toMatch(
-      /^✗ majority-acknowledges-writes.*does\s+not\s+list\s+itself/s,
+      /^✗ violated: majority-acknowledges-writes.*does\s+not\s+list\s+itself/s,
     )
   })
 
   test("release 3.6.0 has a stale read, which 3.7.0 has fixed", async () => {
     const old = join(root, "etcd-nodes-3.6.0")
     build(old, "-modfile", "raft36.mod", "-tags", "raft36", "./nodes")
-    expect(await replay("stale-read.json", old)).toMatch(/^✗ reads-are-linearizable/)
+    expect(await replay("stale-read.json", old)).toMatch(/^✗ violated: reads-are-linearizable/)
     expect(await replay("stale-read.json", nodes)).toMatch(/^✓.*repeated\s+messages\s+[1-9]/s)
   })
 
@@ -89,11 +91,11 @@ describe("with the subject nodes", () => {
     ["no-sync", "votes-and-epochs-are-kept"],
     ["stale-voters", "voters-agree"],
   ])("%s violates %s", async (bug, rule) => {
-    expect((await check(nodes, "-bug", bug)).difference?.rule).toBe(rule)
+    expect((await check(nodes, "-bug", bug)).violations[0]?.rule).toBe(rule)
   })
 
   test("no-sync goes on to give an epoch two leaders", async () => {
     const options = ["--skip-rule", "votes-and-epochs-are-kept", "--shrink-runs", "1"]
-    expect((await checkWith(options, nodes, "-bug", "no-sync")).difference?.rule).toBe("one-leader-per-epoch")
+    expect((await checkWith(options, nodes, "-bug", "no-sync")).violations[0]?.rule).toBe("one-leader-per-epoch")
   })
 })

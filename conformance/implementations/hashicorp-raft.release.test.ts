@@ -29,16 +29,16 @@ test("the library alone shows each of its bugs, and no control does", () => {
 test.each(readdirSync(known))("the saved run %s violates its rule", async (name) => {
   const file = join(known, name)
   const { violated } = JSON.parse(readFileSync(file, "utf8"))
-  expect((await check(["--replay", file])).difference.rule).toBe(violated)
+  expect((await check(["--replay", file])).violations[0].rule).toBe(violated)
 })
 
 test.each(["early-response", "non-voter-read"])("a barrier before each read avoids %s", async (name) => {
-  expect((await check(["--replay", join(known, `${name}.json`)], "-barrier-reads")).difference).toBeUndefined()
+  expect((await check(["--replay", join(known, `${name}.json`)], "-barrier-reads")).violations[0]).toBeUndefined()
 })
 
 test("logs differ only if heartbeats bypass the main loop", async () => {
   const replay = ["--replay", join(example, "fast-heartbeat.json")]
-  expect((await check(replay, "-fast-heartbeats")).difference?.rule).toBe("committed-logs-agree")
+  expect((await check(replay, "-fast-heartbeats")).violations[0]?.rule).toBe("committed-logs-agree")
   expect((await check(replay)).verdict).toBe("passed")
 })
 

@@ -23,7 +23,9 @@ async function check(...options: string[]) {
 test.each(["8701", "8702", "8703"])("with seed %s, a check finds skipped-voters among the other bugs", async (seed) => {
   const others = readdirSync(folder).filter((name) => !/^skipped-voters(-loss)?\.json$/.test(name))
   const known = others.flatMap((name) => ["--known", join(folder, name)])
-  const { difference } = await check(...known, "--seed", seed, "--shrink-runs", "200")
+  const {
+    violations: [difference],
+  } = await check(...known, "--seed", seed, "--shrink-runs", "200")
   expect(difference).toMatchObject({ rule: "voters-agree", detail: expect.stringContaining("still has the voters") })
   // The other bugs that violate this rule need a snapshot.
   expect(difference.run.events).not.toContainEqual(expect.objectContaining({ op: "snapshot" }))

@@ -25,22 +25,30 @@ async function check(options: readonly string[], ...flags: string[]) {
 const search = ["--nodes", "3", "--runs", "30", "--shrink-runs", "1"]
 
 test("the saved run shows the lost write", async () => {
-  const { difference } = await check(["--replay", example("lost-write.json")])
+  const {
+    violations: [difference],
+  } = await check(["--replay", example("lost-write.json")])
   expect(difference?.rule).toBe("committed-logs-agree")
 })
 
 test("the saved run shows the stuck follower", async () => {
-  const { difference } = await check(["--replay", example("stuck-follower.json")], "--batch-bytes", "20")
+  const {
+    violations: [difference],
+  } = await check(["--replay", example("stuck-follower.json")], "--batch-bytes", "20")
   expect(difference?.rule).toBe("every-node-catches-up")
 })
 
 test.each(["repeated-snapshot", "old-response"])("in %s, a follower lacks a counted entry", async (name) => {
-  const { difference } = await check(["--replay", example(`${name}.json`)])
+  const {
+    violations: [difference],
+  } = await check(["--replay", example(`${name}.json`)])
   expect(difference?.rule).toBe("counted-entries-are-stored")
 })
 
 test("an old response lets a leader commit an entry that the next leader lacks", async () => {
-  const { difference } = await check(["--replay", example("old-response-commit.json")])
+  const {
+    violations: [difference],
+  } = await check(["--replay", example("old-response-commit.json")])
   expect(difference?.rule).toBe("leader-has-committed-entries")
 })
 
@@ -107,7 +115,9 @@ test("a repeated snapshot loses an acknowledged write if the leader fails right 
 
 test("a search finds the lost write", async () => {
   // A read is a command in the log, so the same bug also makes it stale.
-  const { difference } = await check([...search, "--known", example("repeated-snapshot.json")], "--without", "read")
+  const {
+    violations: [difference],
+  } = await check([...search, "--known", example("repeated-snapshot.json")], "--without", "read")
   expect(difference?.rule).toMatch(/^(acknowledged-writes-survive|committed-logs-agree)$/)
   expect(difference.run.events).toContainEqual(expect.objectContaining({ op: "snapshot" }))
 })

@@ -42,7 +42,7 @@ test.each([
   ["old-snapshot", "counted-entries-are-stored"],
   ["sole-voter", "committed-logs-agree"],
 ])("the saved run %s violates %s", async (name, rule) => {
-  expect((await check(["--replay", join(known, `${name}.json`)])).difference?.rule).toBe(rule)
+  expect((await check(["--replay", join(known, `${name}.json`)])).violations[0]?.rule).toBe(rule)
 })
 
 /** The rules that end a run before a client can see the loss of a write. */
@@ -51,7 +51,9 @@ const skipEarlierRules = ["counted-entries-are-stored", "leader-has-committed-en
 )
 
 test("the old snapshot goes on to lose an acknowledged write", async () => {
-  const { difference } = await check(["--replay", join(known, "old-snapshot.json"), ...skipEarlierRules])
+  const {
+    violations: [difference],
+  } = await check(["--replay", join(known, "old-snapshot.json"), ...skipEarlierRules])
   expect(difference?.rule).toBe("acknowledged-writes-survive")
 })
 
@@ -75,19 +77,23 @@ test("a default check finds the stale read and the stall, and nothing new", asyn
 })
 
 test("a check without queues and custom steps reports the stale read", async () => {
-  expect((await check(["--seed", "1"], "--basic")).difference?.rule).toBe("reads-are-linearizable")
+  expect((await check(["--seed", "1"], "--basic")).violations[0]?.rule).toBe("reads-are-linearizable")
 })
 
 test("a missing sync is reported at once and loses a write, and its run passes with the sync", async () => {
   const replay = ["--replay", join(example, "no-sync.json")]
-  expect((await check(replay, "--bug", "no-sync")).difference?.rule).toBe("counted-entries-are-stored")
-  const { difference } = await check([...replay, ...skipEarlierRules], "--bug", "no-sync")
+  expect((await check(replay, "--bug", "no-sync")).violations[0]?.rule).toBe("counted-entries-are-stored")
+  const {
+    violations: [difference],
+  } = await check([...replay, ...skipEarlierRules], "--bug", "no-sync")
   expect(difference?.rule).toBe("acknowledged-writes-survive")
   expect((await check(replay)).verdict).toBe("passed")
 })
 
 test("a default check finds the missing sync", async () => {
-  const { difference } = await check(["--seed", "1", "--known", known], "--bug", "no-sync")
+  const {
+    violations: [difference],
+  } = await check(["--seed", "1", "--known", known], "--bug", "no-sync")
   // A new epoch can be in the same write as new entries, and is then not synced either.
   expect(difference?.rule).toMatch(/^(counted-entries-are-stored|votes-and-epochs-are-kept)$/)
 })

@@ -5,7 +5,8 @@ import {
   type RecordedKafkaOperation as Operation,
 } from "../../src/commands/test/concurrent/kafka/counts.ts"
 import { pairOperations, succeeded } from "../../src/commands/test/concurrent/operations.ts"
-import { historyOf, judgeHistory } from "../../src/index.ts"
+import { historyOf } from "../../src/index.ts"
+import { checkResponses } from "../../src/oracle/history/judge-history.ts"
 import { type RealHistoryRecorder, startRecorder } from "../recorder.ts"
 import { findMissingKinds, valuesOf } from "./operations.ts"
 
@@ -71,15 +72,15 @@ describe.each([
     })
 
     test("is allowed", () => {
-      const report = judgeHistory(historyOf(lines))
-      expect(report, report.verdict === "allowed" ? "" : lines.join("\n")).toMatchObject({ verdict: "allowed" })
+      const report = checkResponses(historyOf(lines))
+      expect(report, report.verdict === "passed" ? "" : lines.join("\n")).toMatchObject({ verdict: "passed" })
     })
 
     test.each(alterations)("is violated if $what", ({ alter, property }) => {
       const parsed = lines.map((line): Line => JSON.parse(line))
       const changes = alter(pairOperations(parsed))
       const altered = parsed.map((line) => JSON.stringify(changes.get(line) ?? line))
-      expect(judgeHistory(historyOf(altered))).toMatchObject({ violation: { promise: { name: property } } })
+      expect(checkResponses(historyOf(altered))).toMatchObject({ violation: { property } })
     })
   })
 })

@@ -31,14 +31,14 @@ const testAs = (user: Parameters<typeof loginOf>[0], options: TestOptions = {}) 
 
 test("a hardened broker passes with the rights that the manual lists", async () => {
   const { features, notes, ...report } = await testAs("listed", { runs: 39 })
-  expect(report).toMatchObject({ verdict: "passed", divergences: [], leftovers: [] })
+  expect(report).toMatchObject({ verdict: "passed", violations: [], tolerated: [], leftovers: [] })
   expect(features.find(({ name }) => name === "consumer-groups")?.status).toBe("not offered")
   expect(notes.join()).toMatch(/needs 3 partitions.*cleanup.policy=delete/)
 })
 
 test("a user who may not read the limits finds them by trying", async () => {
   const report = await testAs("blind", { features: ["transactions", "classic-groups"], runs: 4 })
-  expect(report).toMatchObject({ verdict: "passed", divergences: [] })
+  expect(report).toMatchObject({ verdict: "passed", violations: [], tolerated: [] })
 })
 
 test("a missing right is named, and violates no rule", async () => {

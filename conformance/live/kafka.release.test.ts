@@ -9,7 +9,7 @@ import { startHealthyKafka } from "./healthy-kafka.ts"
 /** The other suites keep all cores busy, so a response may take long. */
 const timeout = 60
 
-const clean = { divergences: [], leftovers: [] }
+const clean = { violations: [], tolerated: [], leftovers: [] }
 
 /** One broker of 4.4.0 passes in `server-mutant-tests.ts`. */
 describe.each([

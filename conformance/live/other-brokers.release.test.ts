@@ -2,6 +2,7 @@ import { join } from "node:path"
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
 import { readCases } from "../../src/commands/test/files/cases.ts"
 import { testServer } from "../../src/commands/test/test-server.ts"
+import { listDivergences } from "../../src/commands/test/verdict.ts"
 import { folderOf, startOtherBroker } from "../servers/other-brokers.ts"
 
 /** For each broker, some features, and divergences that random runs of them must find. */
@@ -43,7 +44,8 @@ describe.each(brokers)("$name", ({ name, features, found }) => {
   })
 
   test("random runs find them, and shrink each to a few commands", async () => {
-    const { verdict, divergences } = await testServer(broker.url, { features, runs: 240 })
+    const report = await testServer(broker.url, { features, runs: 240 })
+    const [verdict, divergences] = [report.verdict, listDivergences(report)]
     const lengths = found.map((id) => divergences.find((one) => one.id === id)?.calls?.length ?? id)
     expect(verdict).toBe("violated")
     expect(lengths.filter((length) => typeof length === "string" || length > 5)).toEqual([])

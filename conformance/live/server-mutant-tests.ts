@@ -1,4 +1,5 @@
 import { expect, inject, test } from "vitest"
+import { listDivergences } from "../../src/commands/test/verdict.ts"
 import { kafkaModel } from "../../src/oracle/strict/kafka/index.ts"
 import { type Portion, selectPortion } from "../../test/helpers/sample.ts"
 import { concurrentServerMutants } from "./mutants/concurrency.ts"
@@ -19,7 +20,7 @@ export function testServerMutants(portion: Portion): void {
   // This also makes the broker create its internal topics, which would take too long for the short timeout of a wrong server.
   test("passes if the filter changes nothing", async () => {
     const report = await testThrough(broker, {}, { features, runs: 3 * features.length })
-    expect(report).toMatchObject({ verdict: "passed", divergences: [], leftovers: [] })
+    expect(report).toMatchObject({ verdict: "passed", violations: [], tolerated: [], leftovers: [] })
   })
 
   test.concurrent.for(select(serverMutants).map((server) => [server.rule, server.wrong, server] as const))(
@@ -36,7 +37,7 @@ export function testServerMutants(portion: Portion): void {
     expect(runsNeeded.size).toBeGreaterThan(0)
     for (const [tested, runs] of runsNeeded) {
       const report = await testThrough(broker, {}, { features: tested === "" ? undefined : tested.split(","), runs })
-      expect(report.divergences, tested).toEqual([])
+      expect(listDivergences(report), tested).toEqual([])
     }
   })
 
@@ -48,7 +49,7 @@ export function testServerMutants(portion: Portion): void {
         machine.hasRestarted = true
       }
       const options = { features: ["concurrency"], ...(restarts && { fault, faults: 1, timeout: 1 }) }
-      const { divergences } = await testThrough(broker, hooks(machine), options)
+      const divergences = listDivergences(await testThrough(broker, hooks(machine), options))
       expect(divergences.map(({ id }) => id)).toContain(rule)
     },
   )

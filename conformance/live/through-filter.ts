@@ -2,6 +2,7 @@ import { parseRuleName } from "../../src/commands/test/catalog.ts"
 import type { TestOptions } from "../../src/commands/test/options.ts"
 import type { Divergence, TestReport } from "../../src/commands/test/report.ts"
 import { testServer } from "../../src/commands/test/test-server.ts"
+import { listDivergences } from "../../src/commands/test/verdict.ts"
 import { kafkaModel } from "../../src/oracle/strict/kafka/index.ts"
 import type { Address } from "../../src/wire/dial.ts"
 import { BrokerFilter } from "./filter.ts"
@@ -44,5 +45,5 @@ export async function catchWrongServer(
     shouldStop: () => isFound,
     ...options,
   })
-  return { report, divergence: report.divergences.find(({ rule }) => rule.name === server.rule) }
+  return { report, divergence: listDivergences(report).find(({ rule }) => rule.name === server.rule) }
 }

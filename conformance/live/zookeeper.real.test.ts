@@ -9,7 +9,7 @@ test("three real ZooKeeper servers keep every rule of the strict model", async (
   const ensemble = await ZooKeeperEnsemble.start()
   try {
     const report = await testServer(ensemble.url, { features, runs: 200 })
-    expect(report).toMatchObject({ verdict: "passed", divergences: [], leftovers: [] })
+    expect(report).toMatchObject({ verdict: "passed", violations: [], tolerated: [], leftovers: [] })
     const rules = report.features.filter(({ name }) => features.includes(name)).flatMap((feature) => feature.rules)
     expect(rules.filter(({ checks }) => checks === 0)).toEqual([])
   } finally {

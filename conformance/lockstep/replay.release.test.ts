@@ -22,7 +22,8 @@ test.concurrent.for([
       "--json",
     )
     expect(JSON.parse(out), err).toMatchObject({
-      verdict: "reproduced",
+      verdict: "violated",
+      outcome: "reproduced",
       says: expect.stringContaining("Kafka acknowledged record 1 with acks=all"),
       cluster: { mode },
     })

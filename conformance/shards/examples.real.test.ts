@@ -13,10 +13,12 @@ import { reservePorts } from "../../src/wire/ports.ts"
 const examples = join(packageRoot, "examples/shards")
 const bin = bundledCommand()
 
-/** With this strategy, shards fix a known bug from the start, and one machine only when it hits it. */
 const corrected = ["--set", "kafka.alterPartitionConflict=comparedAgain"]
-/** A check with a violation that shrinks quickly. */
-const check = ["smallest", ...corrected, "--deadlock", "--engine", "random", "--runs", "12"]
+/**
+ * A check with a violation that shrinks quickly. It is strict, because with this strategy shards fix known bugs from the
+ * start, and one machine only when it hits them.
+ */
+const check = ["smallest", "--strict", ...corrected, "--deadlock", "--engine", "random", "--runs", "12"]
 const alone = JSON.parse(spawnSync(process.execPath, [bin, "check", ...check, "--json"], { encoding: "utf8" }).stdout)
 
 // In the examples, `quorate` and `npx quorate` run this build.

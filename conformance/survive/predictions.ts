@@ -23,7 +23,8 @@ export function predict(cluster: RealKafkaCluster, fails: string, ...options: re
   const files = cluster.plan.brokers.map((broker) => cluster.settingsFile(broker))
   const version = ["--kafka", cluster.plan.release.replace("kafka-", "")]
   const { code, out, err } = quorate(folder, ["survive", ...files, ...version, "--json", "--events", "1", ...options])
-  if (code !== 0) throw new Error(`quorate survive ended with ${code}: ${err}`)
+  // The table is the same with every verdict.
+  if (![0, 1, 2].includes(Number(code))) throw new Error(`quorate survive ended with ${code}: ${err}`)
   const row = (JSON.parse(out) as Table).rows.find((one) => one.fails === fails)
   if (row === undefined) throw new Error(`quorate survive has no row "${fails}".`)
   const { writes, reads, newTopics, groups, transactions, keepsRecords } = row.outcome

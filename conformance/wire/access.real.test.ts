@@ -127,7 +127,7 @@ const run = (command: string, settings: string, ...words: readonly string[]) =>
 
 test("survive reads the cluster, creates no topic, and says what a guest may not read", async () => {
   const { out } = await run("survive", sasl("SASL_SSL", "SCRAM-SHA-512"), "--events=1")
-  expect(out).toMatch(/^1 broker · 1 controller on brokers .* modelled as kafka-4.4/s)
+  expect(out).toMatch(/^1 broker · 1 controller on brokers .* modelled as kafka-4.4/ms)
   expect((await cluster.ask(1, "Metadata", { topics: null }))?.topics).toEqual([])
   const guest = await run("survive", sasl("SASL_SSL", "PLAIN", "guest"), "--events=1", "--json")
   expect(guest.out).toContain("the settings of broker 1 were not read (this user is not authorized)")

@@ -14,8 +14,8 @@ test("a served ensemble passes `test`, and `judge` allows its history through a 
     faults: 2,
     fault: ({ round }) => sleep(500).then(ensemble.inject(round === 1 ? "crash" : "isolate")),
   })
-  expect(report).toMatchObject({ verdict: "passed", divergences: [], leftovers: [] })
+  expect(report).toMatchObject({ verdict: "passed", violations: [], tolerated: [], leftovers: [] })
   const { verdict, operations } = judgeHistory(historyInFile(record))
-  expect(verdict).toBe("allowed")
+  expect(verdict).toBe("passed")
   expect(operations).toBeGreaterThan(30)
 })

@@ -5,6 +5,10 @@ otherBudgets: 0
 config:
   kraft: { grain: raft, controllers: 5 }
   kafka:
+    autoLeaderRebalance: false
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
     brokers: 1
     clients: 0
     topics:

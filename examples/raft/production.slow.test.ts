@@ -15,7 +15,9 @@ test("the correct Raft passes with queues, changes of the members and cut links"
 
 test("a single node leads", async () => {
   await assertImplementation(raftAdapter(), { nodes: 1, runs: 50 })
-  const { difference } = await testImplementation(raftAdapter("sole-voter-waits"), { nodes: 1 })
+  const {
+    violations: [difference],
+  } = await testImplementation(raftAdapter("sole-voter-waits"), { nodes: 1 })
   expect(difference).toMatchObject({ rule: "majority-acknowledges-writes", run: { events: [{ op: "recover" }] } })
 })
 
@@ -40,10 +42,12 @@ const rules = {
 test.each(Object.keys(rules) as (keyof typeof rules)[])(
   "%s is found, and its run passes after the fix",
   async (bug) => {
-    const { difference } = await testImplementation(productionAdapter(bug), { shrinkRuns: 300 })
+    const {
+      violations: [difference],
+    } = await testImplementation(productionAdapter(bug), { shrinkRuns: 300 })
     expect(difference?.rule).toMatch(rules[bug])
     const replay = { replay: difference?.file, runs: 1 }
-    expect((await testImplementation(productionAdapter(bug), replay)).difference?.timeline).toEqual(
+    expect((await testImplementation(productionAdapter(bug), replay)).violations[0]?.timeline).toEqual(
       difference?.timeline,
     )
     expect((await testImplementation(productionAdapter(), replay)).verdict).toBe("passed")
@@ -53,7 +57,9 @@ test.each(Object.keys(rules) as (keyof typeof rules)[])(
 // It needs an even number of voters, and a leader that restarts between the two steps of its own removal. A default check gets there only after hundreds of runs.
 test("leaving-voter-waits stalls a written run that the correct Raft passes", async () => {
   const replay = `${import.meta.dirname}/leaving-voter.json`
-  const { difference } = await testImplementation(productionAdapter("leaving-voter-waits"), { replay })
+  const {
+    violations: [difference],
+  } = await testImplementation(productionAdapter("leaving-voter-waits"), { replay })
   expect(difference?.detail).toContain("Node 1 was to be removed and does not list itself")
   expect(await testImplementation(productionAdapter(), { replay })).toMatchObject({ verdict: "passed", notes: [] })
 })

@@ -21,10 +21,12 @@ test("a low threshold replaces the step snapshot", async () => {
 })
 
 test.each(allBugs.filter((bug) => !rareBugs.includes(bug)))("%s is found, shrunk and replayed", async (bug) => {
-  const { difference } = await testImplementation(raftAdapter(bug))
+  const {
+    violations: [difference],
+  } = await testImplementation(raftAdapter(bug))
   expect(difference?.run.events.length).toBeLessThanOrEqual(15)
   const replay = difference?.file
-  expect((await testImplementation(raftAdapter(bug), { replay })).difference?.timeline).toEqual(difference?.timeline)
+  expect((await testImplementation(raftAdapter(bug), { replay })).violations[0]?.timeline).toEqual(difference?.timeline)
   expect((await testImplementation(raftAdapter(), { replay })).verdict).not.toBe("violated")
 })
 

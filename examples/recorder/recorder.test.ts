@@ -10,13 +10,13 @@ async function judged(options: { isHasty: boolean }) {
 }
 
 test("a log that waits for its follower is allowed", async () => {
-  expect(await judged({ isHasty: false })).toMatchObject({ verdict: "allowed", operations: 21 })
+  expect(await judged({ isHasty: false })).toMatchObject({ verdict: "passed", operations: 21 })
 })
 
 test("a log that answers too early loses a record", async () => {
   expect(await judged({ isHasty: true })).toMatchObject({
     verdict: "violated",
-    violation: { promise: { name: "acknowledged-records-survive" } },
+    violation: { property: "acknowledged-records-survive" },
   })
 })
 

@@ -4,8 +4,12 @@ import { brokersOf, clusterEvents, committedRecords, type Simulation, simulate, 
 import { expect, test } from "vitest"
 import { type PlantedBug, ReplicatedLog } from "./replicated-log.ts"
 
-// Like the log, this cluster has no eligible leader replicas.
-const setup = { model: "kraft", config: { kafka: { acks: "all" }, kraft: { eligibleLeaderReplicas: "off" } } } as const
+// Like the log, this cluster has no eligible leader replicas, and its producer does not retry.
+const setup = {
+  model: "kraft",
+  extends: "recommended",
+  config: { kafka: { retries: 0 }, kraft: { eligibleLeaderReplicas: "off" } },
+} as const
 const events = clusterEvents(setup, { weights: { write: 1, crash: 1, restart: 1 }, otherWeights: 0, fast: 0 })
 
 const commands = events.map((event): fc.Command<{ cluster: Simulation<"kraft"> }, ReplicatedLog> => {

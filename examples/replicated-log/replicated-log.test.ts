@@ -20,7 +20,9 @@ test.each([
   ["unclean-election", "leader-is-in-sync"],
   ["no-min-isr", "writes-need-min-isr"],
 ] as const)("the bug %s violates %s", async (bug, rule) => {
-  const { difference } = await testImplementation({
+  const {
+    violations: [difference],
+  } = await testImplementation({
     subject: "partition",
     start: (setup) => new ReplicatedLog(setup, bug),
   })

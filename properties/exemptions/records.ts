@@ -1,5 +1,6 @@
 // What `affected` exempts after an unclean election, a second broker process or a recreated topic: the records that
 // this event has cost, and nothing else.
+
 import type { Property } from "../../src/engine/index.ts"
 import type { NarrowExemption } from "../../src/formats/spec/system.ts"
 import { recordKey } from "../../src/model/broker/fault-history.ts"
@@ -8,6 +9,7 @@ import { type PartitionName, type Replica, replicaName } from "../../src/model/b
 import { mapValues } from "../../src/model/tables.ts"
 import { consumersSkipNothing, findRecordSkippedAtStart } from "../kafka/consumers-skip-nothing.ts"
 import type { KafkaClusterState } from "../kafka/stored-partitions.ts"
+import { lossPropertyNames } from "../kafka/weak-settings.ts"
 
 /** Returns a state in which a property does not see the lost records. They are given by `recordKey`. */
 type RecordFilter = (state: KafkaClusterState, lost: ReadonlyMap<string, AffectedRecord>) => KafkaClusterState
@@ -19,8 +21,13 @@ const withoutRecords: RecordFilter = (state, lost) => {
         record.isThin ||
         [record, null].every((entry) => !lost.has(recordKey({ ...record, partition }, record.offset, entry))),
     )
-  const { acknowledged, consumed } = state.history
-  const history = { ...state.history, acknowledged: mapValues(acknowledged, keep), consumed: mapValues(consumed, keep) }
+  const { acknowledged, acknowledgedByLeader = {}, consumed } = state.history
+  const history = {
+    ...state.history,
+    acknowledged: mapValues(acknowledged, keep),
+    acknowledgedByLeader: mapValues(acknowledgedByLeader, keep),
+    consumed: mapValues(consumed, keep),
+  }
   return { ...state, history } as KafkaClusterState
 }
 
@@ -56,6 +63,7 @@ const withoutStaleTails: RecordFilter = (state, lost) => {
 const filters: Readonly<Record<string, RecordFilter>> = {
   "acknowledged-records-are-durable": withoutRecords,
   "acknowledged-records-survive": withoutRecords,
+  ...Object.fromEntries(Object.values(lossPropertyNames).map((name) => [name, withoutRecords])),
   "in-sync-replicas-hold-acknowledged-records": withoutRecords,
   "eligible-replicas-are-complete": withoutRecords,
   "consumers-read-what-stays": withoutRecords,

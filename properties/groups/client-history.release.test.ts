@@ -14,7 +14,7 @@ import {
   idleConsumer,
   without,
 } from "../../src/model/groups/state.ts"
-import { judgeHistory } from "../../src/oracle/history/judge-history.ts"
+import { checkResponses } from "../../src/oracle/history/judge-history.ts"
 import { historyOf } from "../../src/oracle/history/read/history.ts"
 import { systems } from "../systems.ts"
 
@@ -97,8 +97,8 @@ function verdictsOf(numRuns: number, ...set: readonly string[]) {
   const model = consumerGroups(corrected)
   return fc.sample(modelRun(model, [], { depth: 250, strategy: "events" }), { seed: 1, numRuns }).map(({ steps }) => {
     const lines = linesOf(corrected, replay(model, steps).states, steps)
-    const { verdict, violation } = judgeHistory(historyOf(lines))
-    return { verdict: violation?.promise?.name ?? verdict, lines }
+    const { verdict, violation } = checkResponses(historyOf(lines))
+    return { verdict: violation?.property ?? verdict, lines }
   })
 }
 
@@ -111,7 +111,7 @@ test.each([
   ["group.grain=replicas"],
 ])("judge allows the histories of the corrected model with %s", (...set) => {
   const all = verdictsOf(40, ...set).filter(({ lines }) => lines.some((line) => line.includes('"polled"')))
-  expect(all.find(({ verdict }) => verdict !== "allowed")).toBeUndefined()
+  expect(all.find(({ verdict }) => verdict !== "passed")).toBeUndefined()
   expect(all.length).toBeGreaterThan(5)
 })
 

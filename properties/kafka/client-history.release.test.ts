@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { judgeHistory } from "../../src/oracle/history/judge-history.ts"
+import { checkResponses } from "../../src/oracle/history/judge-history.ts"
 import { historyOf } from "../../src/oracle/history/read/history.ts"
 import {
   busyCluster,
@@ -9,18 +9,18 @@ import {
 } from "../../test/helpers/generated/cluster-histories.ts"
 import { buildClientHistory } from "./client-history.ts"
 
-const verdict = (events: readonly object[]) => judgeHistory(historyOf(events)).verdict
+const verdict = (events: readonly object[]) => checkResponses(historyOf(events)).verdict
 
 test("clients of the modelled cluster never see what a cluster must not show, in many runs", () => {
   for (const producer of ["givesUp", "idempotent"])
     for (const events of clusterHistories({ producer }, 100))
-      expect(verdict(events), events.map((event) => JSON.stringify(event)).join("\n")).toBe("allowed")
+      expect(verdict(events), events.map((event) => JSON.stringify(event)).join("\n")).toBe("passed")
 })
 
 test.each([false, true])("nor do producers with several requests under way (pipelining: %s)", (pipelining) => {
   const topics = { orders: { partitions: 2, replicationFactor: 3, minInsyncReplicas: 2 } }
   for (const events of clusterHistories({ producer: "givesUp", produceRequests: 2, pipelining, topics }, 20))
-    expect(verdict(events), events.map((event) => JSON.stringify(event)).join("\n")).toBe("allowed")
+    expect(verdict(events), events.map((event) => JSON.stringify(event)).join("\n")).toBe("passed")
 })
 
 test.each(["log", "raft", "voters"])("nor do clients of a cluster with KRaft of grain %s, in many runs", (grain) => {
@@ -31,7 +31,7 @@ test.each(["log", "raft", "voters"])("nor do clients of a cluster with KRaft of 
   expect(histories.filter(isAnswered).length).toBeGreaterThan(95)
   for (const events of histories)
     expect(verdict(events), events.map((event) => JSON.stringify(event)).join("\n")).toBe(
-      isAnswered(events) ? "allowed" : "unreached",
+      isAnswered(events) ? "passed" : "unreached",
     )
 })
 
@@ -44,6 +44,6 @@ test.each([
   const mutant = busyCluster(kafka)
   for (const steps of randomRuns(mutant, 1_000, firstSeed))
     if (verdict(buildClientHistory(mutant, steps)) === "violated")
-      return expect(verdict(buildClientHistory(busyCluster({}), steps))).toBe("allowed")
+      return expect(verdict(buildClientHistory(busyCluster({}), steps))).toBe("passed")
   expect.fail("1,000 runs do not find the bug")
 })

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { judgeHistory } from "../../src/oracle/history/judge-history.ts"
+import { checkResponses } from "../../src/oracle/history/judge-history.ts"
 import { historyOf } from "../../src/oracle/history/read/history.ts"
 import { clusterHistories, kraftHistories } from "../../test/helpers/generated/cluster-histories.ts"
 
@@ -9,8 +9,8 @@ test.each([
 ])("clients of a modelled cluster %s never see what a cluster must not show", (_, histories) => {
   let answers = 0
   for (const events of histories({}, 12)) {
-    const report = judgeHistory(historyOf(events))
-    expect(report, events.map((event) => JSON.stringify(event)).join("\n")).toMatchObject({ verdict: "allowed" })
+    const report = checkResponses(historyOf(events))
+    expect(report, events.map((event) => JSON.stringify(event)).join("\n")).toMatchObject({ verdict: "passed" })
     answers += report.operations
   }
   expect(answers).toBeGreaterThan(60)

@@ -25,14 +25,18 @@ import {
  * Whether a controller removes a restarted broker from the ISR before it serves again. ZooKeeper mode does not guarantee that, and neither
  * does KRaft before 4.0 (KAFKA-18106). There, one replica that loses a record can make all others lose it.
  */
-function toleratesDataLoss(config: AnyClusterConfig): boolean {
+export function toleratesDataLoss(config: AnyClusterConfig): boolean {
   if (!("kraft" in config)) return false
   const major = /(\d+)\.\d/.exec(config.kafka.profile ?? "")?.[1]
   return config.kraft.eligibleLeaderReplicas === "on" || major === undefined || Number(major) >= 4
 }
 
 /** Whether fewer than min.insync.replicas replicas of a partition have failed, and no administrator has changed what protects it. */
-function hasFewFailures(state: KafkaClusterState, { topicId, partition, offset }: AffectedRecord): boolean {
+function hasFewFailures(
+  state: KafkaClusterState,
+  { topicId, partition, offset }: AffectedRecord,
+  leastMinIsr: number,
+): boolean {
   const { failedBrokers = [], alteredTopics = [], reassigned, uncleanLogEnds = {} } = state.history
   const topic = topicOf(partition)
   if (alteredTopics.includes(topic) || reassigned[partition]?.topicId === topicId) return false
@@ -40,35 +44,47 @@ function hasFewFailures(state: KafkaClusterState, { topicId, partition, offset }
   if (offset < (uncleanLogEnds[`${topicId}/${partition}`] ?? 0)) return false
   const { replicas = [] } = storedPartitions(state).find((one) => one.partition === partition) ?? {}
   const { minInsyncReplicas = 1 } = storedMetadata(state).topics[topic] ?? {}
-  return (
-    replicas.filter((broker) => failedBrokers.includes(broker)).length < Math.min(minInsyncReplicas, replicas.length)
-  )
+  const failed = replicas.filter((broker) => failedBrokers.includes(broker))
+  return failed.length < Math.min(Math.max(minInsyncReplicas, leastMinIsr), replicas.length)
 }
 
 /** Whether Kafka may lose a record that a fault has affected. */
 export type LossJudge = (state: KafkaClusterState, affected: AffectedRecord) => boolean
 
-export function createLossJudge(config: AnyClusterConfig): LossJudge {
+/** With `leastMinIsr`, it judges as if no topic had a lower min.insync.replicas. */
+export function createLossJudge(config: AnyClusterConfig, leastMinIsr = 1): LossJudge {
   return (state, affected) =>
     isAffectedByFault(affected) &&
-    (affected.causes.includes("uncleanElection") || !toleratesDataLoss(config) || !hasFewFailures(state, affected))
+    (affected.causes.includes("uncleanElection") ||
+      !toleratesDataLoss(config) ||
+      !hasFewFailures(state, affected, leastMinIsr))
 }
 
+type RecordKind = "acknowledged" | "acknowledgedByLeader" | "consumed"
+type LossFinder = (state: KafkaClusterState) => Where | null
+
 /** Returns a function that finds the first acknowledged or consumed record that is lost although the guarantee covers it. */
-function createLossFinder(
-  config: AnyClusterConfig,
-  kind: "acknowledged" | "consumed",
-): (state: KafkaClusterState) => Where | null {
+function createCoveredLossFinder(config: AnyClusterConfig, kind: RecordKind): LossFinder {
   const mayBeLost = createLossJudge(config)
+  return createLossFinder(
+    kind,
+    (state, known, record) => known !== undefined && !record.isThin && mayBeLost(state, known),
+  )
+}
+
+/** Returns a function that finds the first lost record. It skips those that were deleted, and those that `mayBeLost`. */
+export function createLossFinder(
+  kind: RecordKind,
+  mayBeLost: (state: KafkaClusterState, affected: AffectedRecord | undefined, record: AcknowledgedRecord) => boolean,
+): LossFinder {
   function isExempt(state: KafkaClusterState, stored: CommittedPartition, record: AcknowledgedRecord): boolean {
     const { affected, deletedBelow } = state.history
     if (record.offset < (deletedBelow[`${stored.topicId}/${stored.partition}`] ?? 0)) return true
-    const known = affected?.[recordKey(stored, record.offset, record)]
-    return (known !== undefined && !record.isThin && mayBeLost(state, known)) || hasLostMetadata(state)
+    return mayBeLost(state, affected?.[recordKey(stored, record.offset, record)], record) || hasLostMetadata(state)
   }
   function findLoss(state: KafkaClusterState, stored: CommittedPartition): Where | null {
     const { partition, topicId, leader, leaderEpoch } = stored
-    const records = state.history[kind][partition]
+    const records = state.history[kind]?.[partition]
     if (records === undefined || stored.isBeingDeleted) return null
     const replica = leader === null ? null : replicaOf(state, stored, leader)
     const isLed = replica?.leadership != null && replica.leaderEpoch === leaderEpoch
@@ -92,7 +108,7 @@ export const acknowledgedRecordsAreDurable = (config: AnyClusterConfig): Always<
     exercisedBy: failoverAfterAcknowledgement,
     says: "A record acknowledged with acks=all stays on some replica, and every later leader has it, unless an unclean election or more faults than min.insync.replicas tolerates have cost that record",
     cites: ["kafka.truncation", "kafka.high-watermark", "kafka.leader-election", "kafka.restart"],
-    broken: createLossFinder(config, "acknowledged"),
+    broken: createCoveredLossFinder(config, "acknowledged"),
   })
 
 /** The logs of a partition on all disks, also on those of brokers that are no replicas any more and of replaced processes. */
@@ -117,7 +133,7 @@ export function withDurability<S extends KafkaClusterState>(
     kind: "acknowledged" | "consumed",
     says: string,
   ): Always<KafkaClusterState> {
-    const findLoss = createLossFinder(config, kind)
+    const findLoss = createCoveredLossFinder(config, kind)
     return {
       ...property,
       says: `${says}, unless an in-sync replica lost it on disk, with more faults than the partition tolerates`,

@@ -17,7 +17,7 @@ const withProbeClients = <C extends AnyClusterConfig>(config: C, consumer: "read
   ...config,
   // Only its actions are used, so it need not settle first.
   start: "cold",
-  kafka: { ...config.kafka, producer: "retries", acks: ["all"], consumer },
+  kafka: { ...config.kafka, producer: "retries", acks: ["all"], extraAcks: undefined, consumer },
 })
 
 /** What users expect in both modes, and Kafka gives only with some settings or up to some number of faults. */

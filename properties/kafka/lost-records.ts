@@ -9,6 +9,7 @@ import {
   replicaOf,
   storedPartitions,
 } from "./stored-partitions.ts"
+import { lossPropertyNames } from "./weak-settings.ts"
 
 /** This is how `auto.create.topics.enable` works, and operators are surprised all the same. */
 const deletedTopicReturns = sometimes<KafkaClusterState>({
@@ -35,7 +36,7 @@ function isLost(state: KafkaClusterState, stored: CommittedPartition, acks: "all
   )
 }
 
-// These are losses that violate no property. An operator wants to know of them all the same.
+// Kafka guarantees nothing about these losses. A search that tolerates one still reports that it has occurred.
 
 const lostWithDisk = sometimes<KafkaClusterState>({
   name: "a-lost-disk-costs-an-acknowledged-record",
@@ -94,8 +95,13 @@ const lostWithMetadata = (deletions: number): Sometimes<KafkaClusterState> =>
     reached: (_, after) => after.budgets.topicsDeleted === deletions && isForgotten(after),
   })
 
-/** The notices that read `history.acknowledgedByLeader`. */
-export const acks1Notices: readonly string[] = [lostWithLeader.name, lostWithMetadata(0).name]
+/** The notices and properties that read `history.acknowledgedByLeader`. */
+export const acks1Notices: readonly string[] = [
+  lostWithLeader.name,
+  lostWithMetadata(0).name,
+  lossPropertyNames.weakAcks,
+  lossPropertyNames.singleReplica,
+]
 
 /** Outcomes that violate no property, and that operators want to know of. */
 export const createNotices = ({

@@ -43,6 +43,15 @@ export const acknowledgement = inState<KafkaClusterState>("an acknowledgement wi
   hasRecords(history.acknowledged),
 )
 
+export const acknowledgementByLeader = inState<KafkaClusterState>("an acknowledgement with acks=1", ({ history }) =>
+  hasRecords(history.acknowledgedByLeader ?? {}),
+)
+
+export const anyAcknowledgement = inState<KafkaClusterState>(
+  "an acknowledgement with any acks",
+  ({ history }) => hasRecords(history.acknowledged) || hasRecords(history.acknowledgedByLeader ?? {}),
+)
+
 export const consumedRecord = inState<KafkaClusterState>("a consumer that has read a record", ({ history }) =>
   hasRecords(history.consumed),
 )

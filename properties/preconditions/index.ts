@@ -1,6 +1,7 @@
 import type { KraftClusterConfig } from "../../src/model/kraft/index.ts"
 import type { ClusterConfig } from "../../src/model/zk-mode/index.ts"
 import type { ZooKeeperConfig } from "../../src/model/zookeeper/index.ts"
+import { lossPreconditions } from "../kafka/weak-settings.ts"
 import { brokerGoalPreconditions, controllerGoalPreconditions } from "./kafka-goals.ts"
 import { administrationPreconditions, kafkaPropertyPreconditions, recoveryPreconditions } from "./kafka-properties.ts"
 import { kraftGoalPreconditions } from "./kraft-goals.ts"
@@ -24,6 +25,7 @@ export const clusterPreconditions: Preconditions<ClusterConfig> = {
   ...brokerGoalPreconditions,
   ...controllerGoalPreconditions,
   ...noticePreconditions,
+  ...lossPreconditions,
   ...replicatedPreconditions,
 }
 
@@ -33,5 +35,6 @@ export const kraftPreconditions: Preconditions<KraftClusterConfig> = {
   ...recoveryPreconditions,
   ...kraftGoalPreconditions,
   ...noticePreconditions,
+  ...lossPreconditions,
   ...replicatedPreconditions,
 }

@@ -2,7 +2,7 @@ import type { ClusterConfig } from "../../src/model/zk-mode/index.ts"
 import { failsAfterLoss } from "../kafka/clients-do-not-fail.ts"
 import { keepsController, keepsLeaders, keepsWriting, linksHeal, outages, writesAgain } from "./availability.ts"
 import { type AnyClusterConfig, type ClusterFacts, clusterPrecondition } from "./cluster-facts.ts"
-import type { Preconditions } from "./precondition.ts"
+import { asOptional, type Preconditions } from "./precondition.ts"
 
 const isPipelined = ({ kafka }: ClusterFacts): boolean => kafka.pipelining === true && kafka.produceRequests > 1
 
@@ -57,20 +57,22 @@ export const kafkaPropertyPreconditions: Preconditions<AnyClusterConfig> = {
         !(cluster.kafka.producer === "idempotent" && (isPipelined(cluster) || forgetsRecords(cluster))),
     ),
     isExempt: failsAfterLoss,
+    isOptional: true,
   },
-  "acknowledged-records-are-durable": clusterPrecondition(
-    "topics that allow no unclean election by their settings",
-    ({ kafka }) =>
-      kafka.uncleanElection === "off" && !("altersUncleanElection" in kafka && kafka.altersUncleanElection),
+  "acknowledged-records-are-durable": asOptional(
+    clusterPrecondition(
+      "topics that allow no unclean election by their settings",
+      ({ kafka }) =>
+        kafka.uncleanElection === "off" && !("altersUncleanElection" in kafka && kafka.altersUncleanElection),
+    ),
   ),
 }
 
 /** With KRaft a network partition can stay forever (`cutLinks`). A process behind it does not recover. */
 export const recoveryPreconditions: Preconditions<AnyClusterConfig> = {
   "metadata-spreads": healingLinks,
-  "majorities-elect-a-leader": clusterPrecondition(
-    "a check that names it, because metadata-spreads covers it otherwise",
-    () => false,
+  "majorities-elect-a-leader": asOptional(
+    clusterPrecondition("a check that names it, because metadata-spreads covers it otherwise", () => false),
   ),
   "brokers-register": healingLinks,
   "partitions-get-leaders": healingLinks,

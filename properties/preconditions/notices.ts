@@ -1,11 +1,10 @@
+import { allowedAcks } from "../../src/model/broker/index.ts"
 import { type AnyClusterConfig, type ClusterFacts, clusterPrecondition } from "./cluster-facts.ts"
 import { electsUncleanly } from "./leader-changes.ts"
 import type { Preconditions } from "./precondition.ts"
 
-function acks({ kafka, isWritten }: ClusterFacts): readonly string[] {
-  if (!isWritten) return []
-  return kafka.producer === "idempotent" ? ["all"] : kafka.acks
-}
+/** The values of acks with which records are written. */
+export const listAcks = ({ kafka, isWritten }: ClusterFacts): readonly string[] => (isWritten ? allowedAcks(kafka) : [])
 
 /** When `check` looks out for each loss. No run has to reach one, so these preconditions are generous. */
 export const noticePreconditions: Preconditions<AnyClusterConfig> = {
@@ -15,22 +14,22 @@ export const noticePreconditions: Preconditions<AnyClusterConfig> = {
   ),
   "a-lost-disk-costs-an-acknowledged-record": clusterPrecondition(
     "a record with acks=all, and a broker that loses data",
-    (cluster) => acks(cluster).includes("all") && cluster.has("lostDisks", "lostTails"),
+    (cluster) => listAcks(cluster).includes("all") && cluster.has("lostDisks", "lostTails"),
   ),
   "lost-metadata-costs-an-acknowledged-record": clusterPrecondition(
     "an acknowledged record, and a controller or a ZooKeeper server that loses data",
     (cluster) =>
-      acks(cluster).some((one) => one !== "0") &&
+      listAcks(cluster).some((one) => one !== "0") &&
       (cluster.has("controllerDiskLosses", "serverDiskLosses") ||
         (cluster.has("controllerTailLosses", "serverTailLosses") && cluster.has("topicsCreated", "topicsExpanded"))),
   ),
   "a-record-with-acks-1-is-lost": clusterPrecondition(
     "a record with acks=1, and two brokers",
-    (cluster) => acks(cluster).includes("1") && cluster.kafka.brokers > 1,
+    (cluster) => listAcks(cluster).includes("1") && cluster.kafka.brokers > 1,
   ),
   "an-unclean-election-loses-a-record": clusterPrecondition(
     "a record with acks=all, and unclean elections",
-    (cluster) => acks(cluster).includes("all") && electsUncleanly(cluster),
+    (cluster) => listAcks(cluster).includes("all") && electsUncleanly(cluster),
   ),
   "a-consumer-skips-a-record": clusterPrecondition(
     "a record, and a consumer with kafka.offsetReset=latest",

@@ -11,6 +11,8 @@ export interface Precondition<Config> {
   isMet(config: Config): boolean
   /** Where only the budgets rule a property out: the runs that skip it. By default those whose own faults do not meet the condition. */
   isExempt?(state: never): boolean
+  /** Set if the property says something also without the condition, so that a check that names it can pass. */
+  readonly isOptional?: true
 }
 
 /** Preconditions by the name of their property. A property without one is checked in every configuration. */
@@ -21,11 +23,17 @@ export const definePrecondition = <Config>(
   isMet: (config: Config) => boolean,
 ): Precondition<Config> => ({ description, isMet })
 
+export const asOptional = <Config>(precondition: Precondition<Config>): Precondition<Config> => ({
+  ...precondition,
+  isOptional: true,
+})
+
 interface SplitProperties<Config, S> {
   properties(config: Config, rules?: Rules): readonly Property<S>[]
   unpromised(config: Config, rules?: Rules): readonly Property<S>[]
   conditional(config: Config, rules?: Rules): readonly Property<S>[]
   needOf(property: string): string | undefined
+  isOptional(property: string): boolean
 }
 
 /**
@@ -66,6 +74,7 @@ export function splitByPreconditions<Config extends Budgeted, S extends object>(
     conditional,
     properties: (config, rules) => select(true, config, rules),
     unpromised: (config, rules) => select(false, config, rules),
+    isOptional: (name) => preconditions[name]?.isOptional === true,
     needOf: (name) => preconditions[name]?.description,
   }
 }

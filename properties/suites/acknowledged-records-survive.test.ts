@@ -1,7 +1,7 @@
 import { acknowledgedRecords, always, assertRuns, clusterRuns, isrOf, logOf, partitionsOf } from "quorate"
 import { test } from "vitest"
 import type { State } from "./races.ts"
-import { expectCaught, faultsAndTopicChanges, parameters } from "./runs.ts"
+import { basic, expectCaught, faultsAndTopicChanges, parameters } from "./runs.ts"
 
 // Any in-sync replica can be the next leader, so a record is safe only if all of them have it.
 const recordsSurvive = always<State>({
@@ -27,11 +27,16 @@ const cases = [
 ] as const
 
 test.each(cases)("$mode: acknowledged records survive", ({ model, runs }) => {
-  const setup = { model, config: { kafka: { acks: "all" } }, properties } as const
-  assertRuns(clusterRuns(setup), { ...parameters(runs), cover: faultsAndTopicChanges })
+  const setup = { model, extends: "recommended", properties } as const
+  assertRuns(clusterRuns(setup, basic), { ...parameters(runs), cover: faultsAndTopicChanges })
 })
 
 test.each(cases)("$mode twin: a follower truncates to its high watermark (KIP-101)", ({ model, runs }) => {
-  const twin = { model, config: { kafka: { acks: "all", truncation: "highWatermark" } }, properties } as const
-  expectCaught(() => assertRuns(clusterRuns(twin), parameters(runs)), "records-survive", runs)
+  const twin = {
+    model,
+    extends: "recommended",
+    config: { kafka: { truncation: "highWatermark" } },
+    properties,
+  } as const
+  expectCaught(() => assertRuns(clusterRuns(twin, basic), parameters(runs)), "records-survive", runs)
 })

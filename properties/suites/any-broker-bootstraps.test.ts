@@ -1,7 +1,7 @@
 import { assertRuns, clusterRuns } from "quorate"
 import { test } from "vitest"
 import { testRaces } from "./races.ts"
-import { expectCaught, faultsAndTopicChanges, parameters } from "./runs.ts"
+import { basic, expectCaught, faultsAndTopicChanges, parameters } from "./runs.ts"
 
 // A built-in liveness property: once faults stop, every broker gives a new client all brokers and partition leaders.
 const property = "bootstrap-answers-agree"
@@ -17,7 +17,7 @@ const kafka = { topics, spareBrokers: 1, missedDeletion: "dropped" } as const
 const withSpareBroker = (bug = {}) =>
   clusterRuns(
     { model: "cluster", config: { kafka: { ...kafka, ...bug } }, properties: [property] },
-    { weights: { "delete-topic": 3, "add-broker": 10 }, maxEvents: 8 },
+    { ...basic, weights: { "delete-topic": 3, "add-broker": 10 }, maxEvents: 8 },
   )
 
 test("ZooKeeper: any broker bootstraps a client", () => {

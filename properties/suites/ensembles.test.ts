@@ -1,9 +1,9 @@
 import { assertRuns, clusterRuns, type Simulation, step, votesOf } from "quorate"
 import { expect, test } from "vitest"
-import { expectCaught, parameters } from "./runs.ts"
+import { basic, expectCaught, parameters } from "./runs.ts"
 
 // Servers only crash and restart here, so those that run can reach each other.
-const onlyCrashes = { weights: { crash: 1, restart: 1, write: 1 }, otherWeights: 0, maxEvents: 12 }
+const onlyCrashes = { ...basic, weights: { crash: 1, restart: 1, write: 1 }, otherWeights: 0, maxEvents: 12 }
 
 function hasMajority({ state }: Simulation<"zookeeper">): boolean {
   const servers = votesOf(state)

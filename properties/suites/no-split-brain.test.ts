@@ -1,7 +1,7 @@
 import { always, assertRuns, clusterRuns, votesOf } from "quorate"
 import { test } from "vitest"
 import { oneBroker, type State, testRaces } from "./races.ts"
-import { expectCaught, faultsAndTopicChanges, parameters } from "./runs.ts"
+import { basic, expectCaught, faultsAndTopicChanges, parameters } from "./runs.ts"
 
 const noSplitBrain = always<State>({
   name: "no-split-brain",
@@ -17,10 +17,11 @@ const withFourServers = (electionQuorum: "majority" | "half") =>
   clusterRuns(
     {
       model: "cluster",
+      extends: "recommended",
       config: { zookeeper: { servers: 4, electionQuorum } },
       properties: [noSplitBrain, "no-split-brain-in-zookeeper"],
     },
-    { weights: { "crash-zookeeper": 10, "delete-topic": 2 } },
+    { ...basic, weights: { "crash-zookeeper": 10, "delete-topic": 2 } },
   )
 
 test("ZooKeeper: no epoch has two leaders", () => {

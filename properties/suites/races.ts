@@ -22,6 +22,7 @@ const defaults = {
   kafka: {
     brokers: 3,
     acks: "all",
+    retries: 0,
     consumer: "idle",
     topics: { orders: { replicationFactor: 3, minInsyncReplicas: 2 } },
   },

@@ -7,6 +7,9 @@ export const parameters = (runs: number): { readonly seed: number; readonly numR
   numRuns: readInteger("QUORATE_RUNS", 1) ?? runs,
 })
 
+/** Only crashes, network partitions and topic changes, so that a simple property is right for every run. */
+export const basic = { search: "basic" } as const
+
 /** The largest seed that fast-check tells apart from the others. */
 const integerMax = 2 ** 31 - 1
 
@@ -33,6 +36,6 @@ export const faultsAndTopicChanges = {
 export function expectCaught(suite: () => unknown, reason: string, runs: number): void {
   const { numRuns, seed } = parameters(runs)
   expect(suite, `${numRuns} runs with seed ${seed} missed the bug`).toThrow(
-    new RegExp(`^(Property|Your check fails:) ${reason}`),
+    new RegExp(`^(Property|✗ violated: Your check fails:) ${reason}`, "m"),
   )
 }

@@ -1,9 +1,11 @@
 import { assertRuns, clusterRuns, committedRecords, partitionsOf, type Simulation } from "quorate"
 import { expect, test } from "vitest"
-import { expectCaught, parameters } from "./runs.ts"
+import { basic, expectCaught, parameters } from "./runs.ts"
 
 const weights = { "delete-topic": 8, "add-partition": 2, reassign: 2 }
 const topics = { orders: { replicationFactor: 2, minInsyncReplicas: 1, expandsTo: 2 } }
+// Otherwise a write would create the deleted topic.
+const kafka = { topics, "auto.create.topics.enable": false }
 
 const lastCreation = ({ results }: Simulation<"kraft" | "cluster">) =>
   results.findLastIndex(({ event }) => event === "create-topic orders")
@@ -33,12 +35,12 @@ test.each([
   { mode: "ZooKeeper", model: "cluster" },
   { mode: "KRaft", model: "kraft" },
 ] as const)("$mode: a topic that is created again begins empty", ({ model }) => {
-  const setup = { model, config: { kafka: { topics } }, properties: ["deleted-topics-stay-deleted"] }
-  assertRuns(clusterRuns(setup, { weights }), { ...parameters(30), check, cover })
+  const setup = { model, config: { kafka }, properties: ["deleted-topics-stay-deleted"] }
+  assertRuns(clusterRuns(setup, { ...basic, weights }), { ...parameters(30), check, cover })
 })
 
 test("ZooKeeper twin: a broker without topic ids keeps the log of a deleted topic", () => {
-  const config = { kafka: { topics, stopReplica: "keepsLog", topicIds: "off" } } as const
-  const runs = clusterRuns({ model: "cluster", config, properties: ["none"] }, { weights })
+  const config = { kafka: { ...kafka, stopReplica: "keepsLog", topicIds: "off" } } as const
+  const runs = clusterRuns({ model: "cluster", config, properties: ["none"] }, { ...basic, weights })
   expectCaught(() => assertRuns(runs, { ...parameters(30), check }), "records of the deleted topic", 30)
 })

@@ -1,7 +1,7 @@
 import { assertRuns, clusterRuns } from "quorate"
 import { test } from "vitest"
 import { oneBroker, testRaces } from "./races.ts"
-import { expectCaught, parameters } from "./runs.ts"
+import { basic, expectCaught, parameters } from "./runs.ts"
 
 // A follower synchronises step by step. The current release violates the property with two rare bugs, so both are fixed.
 const zookeeper = {
@@ -19,7 +19,7 @@ const ensembles = (bug = {}) =>
       config: { zookeeper: { ...zookeeper, ...bug } },
       properties: ["acknowledged-writes-survive"],
     },
-    { maxEvents: 16, fast: 0.5 },
+    { ...basic, maxEvents: 16, fast: 0.5 },
   )
 
 test("ZooKeeper: only a majority commits a write", () => {

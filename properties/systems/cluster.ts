@@ -15,12 +15,13 @@ import { createConditionalProperties } from "../kafka/expectations.ts"
 import { kafkaProperties } from "../kafka/index.ts"
 import { acks1Notices, createNotices } from "../kafka/lost-records.ts"
 import { listEpochNotes, mayKeepOffsets } from "../kafka/stale-offsets.ts"
+import { createLossProperties } from "../kafka/weak-settings.ts"
 import { clusterPreconditions, splitByPreconditions } from "../preconditions/index.ts"
 import { replaceableClusterRules } from "../replaceable-rules.ts"
 import { clusterFitting } from "../trace-fitting.ts"
 import { transactionsOnReplicas } from "../transactions/on-replicas.ts"
 import { createZooKeeperProperties } from "../zookeeper/index.ts"
-import { javaClients, withAcks1 } from "./kafka-parts.ts"
+import { javaClients, kafkaHarms, withAcks1 } from "./kafka-parts.ts"
 import { listIgnoredKeys, listProducerNotes } from "./producer-notes.ts"
 
 export const clusterSystem: System = system({
@@ -38,6 +39,7 @@ export const clusterSystem: System = system({
   model: cluster,
   replaceableRules: replaceableClusterRules,
   exemptions: { ...recordExemptions, serverDiskLosses: exemptAfterFork(["high-watermark-never-falls"]) },
+  harms: kafkaHarms,
   assumes: javaClients,
   revision: (config) =>
     ((config?.zookeeper.grain ?? "atomic") === "atomic" ? 22 : 24) +
@@ -66,6 +68,7 @@ export const clusterSystem: System = system({
       ...createNotices(config),
       ...createConditionalProperties(config, (probing) => cluster(probing, rules)),
       ...administrationProperties,
+      ...createLossProperties(config),
       ...transactionsOnReplicas(clusterTransactions(config, rules), createLossJudge(config)),
     ],
     clusterPreconditions,

@@ -1,5 +1,23 @@
+import type { HarmRules } from "../../src/formats/spec/system.ts"
+import type { BrokerBehaviour } from "../../src/model/broker/config.ts"
+import { causeOfFault } from "../exemptions/bounds.ts"
+import { listCausesByDesign, lossPropertyNames } from "../kafka/weak-settings.ts"
+import type { AnyClusterConfig } from "../preconditions/cluster-facts.ts"
+import { visibleProperties } from "../visible-properties.ts"
+
 /** Makes the model remember the records of acks=1, if a client sends any. */
-export const withAcks1 = <C extends { readonly kafka: { readonly acks: readonly string[] } }>(config: C): C =>
-  config.kafka.acks.includes("1") ? { ...config, kafka: { ...config.kafka, remembersAcks1: true } } : config
+export const withAcks1 = <C extends { readonly kafka: Pick<BrokerBehaviour, "acks" | "extraAcks"> }>(config: C): C =>
+  [...config.kafka.acks, ...(config.kafka.extraAcks ?? [])].includes("1")
+    ? { ...config, kafka: { ...config.kafka, remembersAcks1: true } }
+    : config
 
 export const javaClients = "Clients are assumed to be correct, like Java's."
+
+const lossProperties: readonly string[] = Object.values(lossPropertyNames)
+
+export const kafkaHarms: HarmRules<AnyClusterConfig> = {
+  isVisible: (name) => visibleProperties.includes(name) || lossProperties.includes(name),
+  causeOfFault,
+  listCausesByDesign,
+  lossProperties,
+}

@@ -14,12 +14,13 @@ import { createLossJudge } from "../kafka/durability.ts"
 import { createConditionalProperties } from "../kafka/expectations.ts"
 import { acks1Notices } from "../kafka/lost-records.ts"
 import { listEpochNotes, mayKeepOffsets } from "../kafka/stale-offsets.ts"
+import { createLossProperties } from "../kafka/weak-settings.ts"
 import { kraftClusterProperties } from "../kraft/index.ts"
 import { kraftPreconditions, splitByPreconditions } from "../preconditions/index.ts"
 import { replaceableKraftRules } from "../replaceable-rules.ts"
 import { kraftFitting } from "../trace-fitting.ts"
 import { transactionsOnReplicas } from "../transactions/on-replicas.ts"
-import { javaClients, withAcks1 } from "./kafka-parts.ts"
+import { javaClients, kafkaHarms, withAcks1 } from "./kafka-parts.ts"
 import { listIgnoredKeys, listProducerNotes } from "./producer-notes.ts"
 
 export const kraftSystem: System = system({
@@ -37,6 +38,7 @@ export const kraftSystem: System = system({
   model: kraftCluster,
   replaceableRules: replaceableKraftRules,
   exemptions: { ...recordExemptions, ...controllerExemptions },
+  harms: kafkaHarms,
   assumes: javaClients,
   impliedBySteps: { AssignReplicasToDirs: { diskReports: "ownStep" } },
   revision: (config) =>
@@ -62,6 +64,7 @@ export const kraftSystem: System = system({
     (config, rules) => [
       ...kraftClusterProperties(config),
       ...createConditionalProperties(config, (probing) => kraftCluster(probing, rules)),
+      ...createLossProperties(config),
       ...transactionsOnReplicas(kraftTransactions(config, rules), createLossJudge(config)),
     ],
     kraftPreconditions,

@@ -1,10 +1,12 @@
 import { type System, system } from "../../src/formats/spec/system.ts"
 import { type ZooKeeperConfig, zooKeeper, zooKeeperConfig } from "../../src/model/zookeeper/index.ts"
 import { zooKeeperSettings } from "../../src/model/zookeeper/known-settings.ts"
+import { causeOfFault } from "../exemptions/bounds.ts"
 import { ensembleExemptions } from "../exemptions/quorums.ts"
 import { splitByPreconditions, zooKeeperPreconditions } from "../preconditions/index.ts"
 import { replaceableZooKeeperRules } from "../replaceable-rules.ts"
 import { ensembleFitting } from "../trace-fitting.ts"
+import { visibleProperties } from "../visible-properties.ts"
 import { writeLostWithDisk } from "../zookeeper/durability.ts"
 import { createZooKeeperProperties } from "../zookeeper/index.ts"
 import { notGuaranteed } from "../zookeeper/not-guaranteed.ts"
@@ -23,6 +25,14 @@ export const zooKeeperSystem: System = system({
   model: zooKeeper,
   replaceableRules: replaceableZooKeeperRules,
   exemptions: ensembleExemptions,
+  harms: {
+    isVisible: (name) => visibleProperties.includes(name),
+    causeOfFault,
+    listCausesByDesign: (config: ZooKeeperConfig) => ({
+      [writeLostWithDisk.name]: causeOfFault("serverDiskLosses", config),
+    }),
+    lossProperties: [],
+  },
   revision: (config) =>
     (config?.zookeeper.grain === "server" ? 8 : config?.zookeeper.grain === "zab" ? 4 : 0) +
     (hasQuorumFaults(config) ? 2 : 0),

@@ -2,12 +2,13 @@ import { expect, test } from "vitest"
 import { exhaustive } from "../../src/engine/index.ts"
 import { kraftTransactions } from "../../src/model/kraft/index.ts"
 import { oneLogTransactions } from "../../src/model/transactions/one-log/model.ts"
-import { judgeHistory } from "../../src/oracle/history/judge-history.ts"
+import { checkResponses } from "../../src/oracle/history/judge-history.ts"
 import { historyOf } from "../../src/oracle/history/read/history.ts"
 import { allFixes, transactionHistories } from "../../test/helpers/generated/transaction-histories.ts"
 import { scenarioWith } from "../../test/helpers/model/small-configs.ts"
 import { buildTransactionHistory } from "./client-history.ts"
 
+const consumers = { isolationLevel: "read_committed", offsetReset: "earliest" }
 const older = { protocol: "KIP-98" }
 const faults = { producerCrashes: 1, lateRequests: 2, failedSends: 1, transactionTimeouts: 1, stateWriteTimeouts: 1 }
 const budgets = { ...faults, transactionsBegun: 4, producerStarts: 2, lateMarkers: 1, reads: 2 }
@@ -15,8 +16,8 @@ const budgets = { ...faults, transactionsBegun: 4, producerStarts: 2, lateMarker
 /** Expects that the judge allows all these histories, and that they are not empty. */
 function expectAllowed(histories: readonly (readonly object[])[], f: string) {
   for (const events of histories)
-    expect(judgeHistory(historyOf(events)).verdict, events.map((event) => JSON.stringify(event)).join("\n")).toBe(
-      "allowed",
+    expect(checkResponses(historyOf(events)).verdict, events.map((event) => JSON.stringify(event)).join("\n")).toBe(
+      "passed",
     )
   const succeeding = histories.filter((events) =>
     events.some((one) => "f" in one && one.f === f && "type" in one && one.type === "ok"),
@@ -35,7 +36,7 @@ test.each([
   ["commit-offsets", { application: "auto-commit" }],
 ])("the judge allows all that clients see of the corrected model: %s with %j", (f, rules) => {
   const { model, config } = scenarioWith("transactions", {
-    transactions: { ...allFixes, ...rules },
+    transactions: { ...consumers, ...allFixes, ...rules },
     budgets: { ...budgets, coordinatorChanges: 2, leaderChanges: 1, idExpiries: 1, rebalances: 1 },
   })
   expectAllowed(transactionHistories(oneLogTransactions(config as never), model as never, 50, 120), f)
@@ -44,7 +45,7 @@ test.each([
 test("and all that they see of it on replicas", () => {
   const { model, config } = scenarioWith("kraft", {
     kafka: { clients: 0, topics: { orders: { partitions: 2, replicationFactor: 2, minInsyncReplicas: 1 } } },
-    transactions: allFixes,
+    transactions: { ...consumers, ...allFixes },
     prompt: ["checkpoints", "elections", "control"],
     budgets: { ...budgets, brokerCrashes: 2, sessionExpiries: 2, preferredElections: 1 },
   })
@@ -114,7 +115,7 @@ test.each([
     const withRules = (rules: object) =>
       scenarioWith("transactions", {
         kafka: { partitions: 1 },
-        transactions: { recordsPerTransaction: 1, ...rules },
+        transactions: { ...consumers, recordsPerTransaction: 1, ...rules },
         prompt: allPrompt,
         ...rest,
       })
@@ -126,12 +127,12 @@ test.each([
       ).violation?.steps ?? []
     const events = buildTransactionHistory(oneLogTransactions(config as never), model as never, steps)
     expect(
-      judgeHistory(historyOf(events)).violation?.promise,
+      checkResponses(historyOf(events)).violation,
       events.map((event) => JSON.stringify(event)).join("\n"),
-    ).toMatchObject({ name: blamed })
+    ).toMatchObject({ property: blamed })
 
     const fixed = withRules({ ...transactions, ...allFixes, ...fix })
     const control = buildTransactionHistory(oneLogTransactions(fixed.config as never), fixed.model as never, steps)
-    expect(judgeHistory(historyOf(control)).violation).toBeUndefined()
+    expect(checkResponses(historyOf(control)).violation).toBeUndefined()
   },
 )

@@ -30,7 +30,7 @@ function* randomRuns(given: Given, numRuns: number) {
 test.each(["atomic", "zab", "server"])("clients see nothing impossible of an ensemble with grain %s", (grain) => {
   let events = 0
   for (const { history } of randomRuns({ zookeeper: { grain } }, 60)) {
-    expect(verdictOn(history), history.map((event) => JSON.stringify(event)).join("\n")).toBe("allowed")
+    expect(verdictOn(history), history.map((event) => JSON.stringify(event)).join("\n")).toBe("passed")
     events += history.length
   }
   expect(events).toBeGreaterThan(60 * 20)
@@ -51,6 +51,6 @@ test.each([
 ] as const)("a mutant is found from client lines alone, and its steps are allowed without it: %s", (_, given) => {
   for (const { steps, history } of randomRuns(given, 200))
     if (verdictOn(history) === "violated")
-      return expect(verdictOn(buildClientHistory(modelOf({ ...given, zookeeper: {} }), steps))).toBe("allowed")
+      return expect(verdictOn(buildClientHistory(modelOf({ ...given, zookeeper: {} }), steps))).toBe("passed")
   expect.fail("200 runs do not find the bug")
 })

@@ -5,7 +5,6 @@ import { applicationBugOptions, applicationBugs, testApplicationBug } from "../.
 import { type ClientBug, clientBugs, installClientProgram, showsBug } from "../../conformance/chaos/client-bugs.ts"
 import { installProgram } from "../../conformance/clients/install.ts"
 import { libraries } from "../../conformance/clients/libraries.ts"
-import { faultLabel } from "../../src/commands/chaos/faults/names.ts"
 import { runFaultPlan, testApplication } from "../../src/commands/chaos/library.ts"
 import { readSaved, serializeFailure } from "../../src/commands/chaos/options/saved.ts"
 import type { ChaosOptions } from "../../src/commands/chaos/options/types.ts"
@@ -49,7 +48,7 @@ function savePlan(name: string, options: ChaosOptions, failure: ShrunkFailure): 
   if (values.save) writeFileSync(join(values.save, `${name}.json`), serializeFailure(options, failure))
 }
 
-const faultsIn = (plan: FaultPlan): string => plan.map(({ kind }) => faultLabel(kind)).join(", ") || "none"
+const faultsIn = (plan: FaultPlan): string => plan.map(({ kind }) => kind).join(", ") || "none"
 
 async function mistakeRow(name: string): Promise<readonly unknown[]> {
   const { failure, seconds } = told(name, await testApplicationBug(name, false, { seed, budget: 60 }))
@@ -57,7 +56,7 @@ async function mistakeRow(name: string): Promise<readonly unknown[]> {
   return [
     applicationBugs[name]?.[0],
     ...(failure
-      ? [failure.promise, Math.round(failure.foundAfter), Math.round(seconds), faultsIn(failure.plan)]
+      ? [failure.property, Math.round(failure.foundAfter), Math.round(seconds), faultsIn(failure.plan)]
       : ["not found", "", "", ""]),
   ]
 }
@@ -135,7 +134,7 @@ async function realRow(name: string): Promise<readonly unknown[]> {
   )
   const { failure, verdict, seconds } = report
   if (failure === undefined) return [name, verdict, Math.round(seconds)]
-  const isSame = bug ? showsBug(bug, report) : failure.promise === applicationBugs[name]?.[1]
+  const isSame = bug ? showsBug(bug, report) : failure.property === applicationBugs[name]?.[1]
   return [name, isSame ? `${failure.repeats} of ${failure.reruns}` : "another failure", Math.round(seconds)]
 }
 

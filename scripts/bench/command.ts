@@ -15,7 +15,9 @@ export function measureCommand(
     encoding: "utf8",
     stdio: ["ignore", "ignore", "pipe"],
   })
-  if (status !== 0 && status !== 1) throw new Error(`${args.join(" ")} ended with ${status}: ${stderr}`)
+  // A listing of topics without the brokers' settings leaves `survive` undecided, after all its work.
+  const verdicts = args[0] === "survive" ? [0, 1, 2] : [0, 1]
+  if (!verdicts.includes(status ?? -1)) throw new Error(`${args.join(" ")} ended with ${status}: ${stderr}`)
   const { maxRSS, userCPUTime }: NodeJS.ResourceUsage = JSON.parse(stderr.trim().split("\n").at(-1) ?? "")
   return { seconds: (performance.now() - start) / 1_000, cpuSeconds: userCPUTime / 1e6, megabytes: maxRSS / 1_024 }
 }

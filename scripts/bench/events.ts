@@ -42,8 +42,9 @@ const count = runs.flat().length
 
 const rows = models.map((model) => {
   // The first suite pays for building the model and for compiling, as in a test.
-  const suite = measure(() => assertRuns(clusterRuns({ model }), { seed: 1 }))
-  const start = simulate({ model })
+  const setup = { model, extends: "recommended" }
+  const suite = measure(() => assertRuns(clusterRuns(setup), { seed: 1 }))
+  const start = simulate(setup)
   const times = upTo(rounds).map(() => [
     measure(() => runs.map((events) => events.reduce(step, start).result)),
     measure(() => runs.map((events) => violationsOf(events.reduce(step, start)))),

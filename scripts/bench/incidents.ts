@@ -56,7 +56,15 @@ export function incidentTable(dist: string, directory: string, rounds: number): 
     const { name, model, config } = workload
     const cases = lengths.map((length) => {
       const file = join(directory, `incident-${length}.json`)
-      writeFileSync(file, JSON.stringify({ model, config, events: listEvents(workload, length) }))
+      writeFileSync(
+        file,
+        JSON.stringify({
+          ...(model !== "zookeeper" && { extends: "recommended" }),
+          model,
+          config,
+          events: listEvents(workload, length),
+        }),
+      )
       return { length, file, runs: [] as ReturnType<typeof measureCommand>[] }
     })
     for (let round = 0; round < rounds; round += 1)

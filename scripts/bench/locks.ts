@@ -25,7 +25,7 @@ async function replayOnRealServers(command: LockApplication, plan: readonly Lock
   console.error(formatChaosReport(report).join("\n"))
   const { failure, verdict } = report
   return failure?.confirmation
-    ? `${failure.promise} in ${failure.repeats} of ${formatCount(failure.reruns, "attempt")}`
+    ? `${failure.property} in ${failure.repeats} of ${formatCount(failure.reruns, "attempt")}`
     : `not confirmed (${verdict})`
 }
 
@@ -37,7 +37,7 @@ for (const [name, bug] of chosen)
     const { failure, verdict, seconds } = report
     const cells = failure
       ? [
-          failure.promise,
+          failure.property,
           Math.round(failure.foundAfter),
           Math.round(seconds),
           failure.plan.map(({ kind }) => kind).join(", "),

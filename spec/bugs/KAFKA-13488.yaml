@@ -2,7 +2,6 @@ id: KAFKA-13488
 system: kafka
 says: >-
   A client that has seen its topic deleted ignores a new topic of the same name forever.
-also: [KAFKA-12257]
 choice:
   kafka.lastSeenEpoch: always
 rules: [kafka.last-seen-epoch, kafka.metadata-epoch]

@@ -1,7 +1,7 @@
 id: KAFKA-5634
 system: kafka
 says: >-
-  Retention deletes records above the high watermark, so the leader's log starts above it, and followers fail when they receive that start offset.
+  Retention deletes records above the high watermark, which followers may still lack. In 0.11.0.0, followers also fail when they receive that start offset of the leader's log.
 choice:
   kafka.retention: belowLogEnd
 rules: [kafka.retention]
@@ -31,12 +31,8 @@ config:
     preferredElections: 0
 property: cluster-heals
 length: 3
-affected: 0.11.0.0
+affected: before 0.11.0.1
 fixed: 0.11.0.1
-matrix:
-  - profiles: [kafka-0.10]
-    because: >-
-      In 0.10, retention could also delete any record, but no follower was harmed. Before KIP-107 in 0.11.0.0, fetch responses did not say where the leader's log starts. In the model, they always do.
 fix: >-
   The log knows the high watermark, and deletes no segment that reaches beyond it.
 harm: redundancy

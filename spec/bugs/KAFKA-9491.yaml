@@ -35,8 +35,7 @@ affected: 0.11.0.0 to 2.4.0
 fixed: 2.4.1 and 2.5.0
 matrix:
   - profiles: [kafka-0.10]
-    because: >-
-      In 0.10, the high watermark is not raised either. But before KIP-107, in 0.11, no leader sent its followers the start offset of its log.
+    because: KAFKA-5634 violates the same property there, in the same scenario.
 fix: >-
   Whenever the start of a log moves, the high watermark is raised to at least that offset.
 harm: redundancy

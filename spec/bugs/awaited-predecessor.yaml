@@ -32,9 +32,6 @@ source: { document: Apache Kafka 4.4.0, section: ClassicGroup.replaceStaticMembe
 sure: medium
 because: >-
   It is based on the model and on the code of 4.4.0. The first release listed is the one that introduced the feature.
-matrix:
-  - profiles: [kafka-2.3, kafka-2.4, kafka-2.7]
-    because: The timer for SyncGroup came with KAFKA-12890 in 3.0, but the model has it in every release.
 real:
   is: cannot be staged
   because: Only traces of the models kraft and cluster can run on real servers. This one is for consumer-groups.

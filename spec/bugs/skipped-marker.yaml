@@ -39,10 +39,6 @@ property: transactions-end
 length: 2
 affected: from 2.2.0
 fixed: 4.0.0
-matrix:
-  - profiles: [kafka-0.11, kafka-1.1, kafka-2.0, kafka-2.1]
-    because: >-
-      Until 2.1, the first UpdateMetadata of a new controller had all partitions (KAFKA-7537). The model has the later order in every version.
 fix: >-
   Kafka 4.0 has no ZooKeeper, and a KRaft broker has all metadata before it leads. With `confirmed` the coordinator skips a partition only if its topic was deleted.
 harm: atomicity

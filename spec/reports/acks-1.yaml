@@ -14,6 +14,9 @@ report:
 config:
   zookeeper: { servers: 1 }
   kafka:
+    producer: givesUp
+    produceRequests: 1
+    autoLeaderRebalance: false
     brokers: 2
     acks: ["1"]
     consumer: idle

@@ -14,6 +14,10 @@ report:
 config:
   zookeeper: { servers: 1 }
   kafka:
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
+    autoLeaderRebalance: false
     brokers: 1
     topics: { orders: { partitions: 1, expandsTo: 2, replicationFactor: 1, minInsyncReplicas: 1 } }
   start: settled

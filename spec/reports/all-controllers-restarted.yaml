@@ -13,6 +13,10 @@ report:
 config:
   kraft: { grain: raft }
   kafka:
+    autoLeaderRebalance: false
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
     brokers: 2
     clients: 0
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1 } }

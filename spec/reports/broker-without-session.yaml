@@ -13,6 +13,10 @@ report:
 config:
   zookeeper: { servers: 1 }
   kafka:
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
+    autoLeaderRebalance: false
     brokers: 2
     clients: 0
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1 } }
@@ -21,4 +25,5 @@ config:
   prompt: [clients, zookeeper, control, fetches, checkpoints]
   budgets: { failedRenewals: 1, records: 0, brokerCrashes: 0, serverCrashes: 0, sessionExpiries: 0, cuts: 0, slowFollowers: 0, controllerMoves: 0, topicsCreated: 0, topicsDeleted: 0, configsAltered: 0, preferredElections: 0 }
 properties: [cluster-heals]
+failOn: [KAFKA-8532]
 run: { engine: exhaustive }

@@ -14,6 +14,10 @@ report:
 config:
   kraft: { grain: voters, spareControllers: 0 }
   kafka:
+    autoLeaderRebalance: false
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
     brokers: 1
     clients: 0
     topics:
@@ -36,4 +40,5 @@ config:
     configsAltered: 0
     preferredElections: 0
     controllerDiskLosses: 2
+failOn: [controllerDiskLosses]
 run: { engine: exhaustive }

@@ -14,6 +14,8 @@ report:
 config:
   zookeeper: { servers: 1 }
   kafka:
+    produceRequests: 1
+    autoLeaderRebalance: false
     brokers: 2
     producer: retries
     acks: ["all"]

@@ -14,4 +14,5 @@ config:
   servers: 1
   budgets: { serverDiskLosses: 1 }
 properties: [trees-converge]
+failOn: [serverDiskLosses]
 run: { engine: exhaustive }

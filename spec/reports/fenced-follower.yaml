@@ -15,6 +15,10 @@ report:
       means: The leader names only ISR members (KAFKA-14372), and a fenced follower leaves the ISR.
 config:
   kafka:
+    autoLeaderRebalance: false
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
     brokers: 2
     consumerReplica: follower
     unknownFollower: refreshes

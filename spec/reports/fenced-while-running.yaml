@@ -15,6 +15,9 @@ report:
       means: A broker whose heartbeats are in time is not fenced.
 config:
   kafka:
+    autoLeaderRebalance: false
+    producer: givesUp
+    produceRequests: 1
     brokers: 2
     acks: ["all"]
     consumer: idle

@@ -15,6 +15,7 @@ report:
 config:
   zookeeper: { servers: 1 }
   kafka:
+    autoLeaderRebalance: false
     brokers: 1
     producer: idempotent
     produceRequests: 2
@@ -26,4 +27,5 @@ config:
   prompt: [zookeeper, checkpoints]
   budgets: { records: 2, brokerCrashes: 1, sessionExpiries: 0, cuts: 0, slowFollowers: 0, topicsCreated: 0, topicsDeleted: 0, configsAltered: 0, preferredElections: 0, serverCrashes: 0, controllerMoves: 0 }
 properties: [clients-do-not-fail]
+failOn: [KAFKA-15591]
 run: { engine: exhaustive }

@@ -12,6 +12,10 @@ report:
 config:
   zookeeper: { servers: 1 }
   kafka:
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
+    autoLeaderRebalance: false
     brokers: 2
     consumerReplica: follower
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1 } }

@@ -14,6 +14,10 @@ report:
 config:
   kraft: { grain: raft, controllers: 2 }
   kafka:
+    autoLeaderRebalance: false
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
     brokers: 2
     topics: { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1 } }
   start: settled

@@ -13,6 +13,9 @@ report:
 config:
   zookeeper: { servers: 1 }
   kafka:
+    producer: givesUp
+    produceRequests: 1
+    autoLeaderRebalance: false
     brokers: 2
     unlistedLeader: throws
     unavailableLeader: hidden

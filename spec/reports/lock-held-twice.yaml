@@ -20,4 +20,5 @@ config:
   attachedTo: 1
   budgets: { abandonedSessions: 1, locks: 3, serverCrashes: 0, writes: 0 }
 properties: [one-client-holds-the-lock]
+failOn: [sessionExpiries]
 run: { engine: exhaustive }

@@ -14,6 +14,9 @@ otherBudgets: 0
 config:
   kraft: { grain: voters, controllers: 1, spareControllers: 0 }
   kafka:
+    autoLeaderRebalance: false
+    producer: givesUp
+    produceRequests: 1
     profile: kafka-3.3
     brokers: 1
     acks: [all]

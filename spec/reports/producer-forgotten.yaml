@@ -15,6 +15,8 @@ report:
 config:
   zookeeper: { servers: 1 }
   kafka:
+    produceRequests: 1
+    autoLeaderRebalance: false
     brokers: 1
     producer: idempotent
     unknownProducer: fails

@@ -13,6 +13,7 @@ report:
 config:
   zookeeper: { servers: 1 }
   kafka:
+    autoLeaderRebalance: false
     brokers: 2
     producer: idempotent
     produceRequests: 2

@@ -15,6 +15,7 @@ report:
 config:
   zookeeper: { servers: 1 }
   kafka:
+    autoLeaderRebalance: false
     brokers: 2
     producer: retries
     produceRequests: 2

@@ -15,6 +15,10 @@ report:
 config:
   zookeeper: { servers: 1 }
   kafka:
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
+    autoLeaderRebalance: false
     brokers: 2
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, startIndex: 1 } }
   sites: { lost: { processes: [broker2, client1], cuts: 1, failures: 0 } }
@@ -24,4 +28,8 @@ config:
   budgets: { secondBrokers: 1, records: 1 }
 otherBudgets: 0
 properties: [acknowledged-records-survive]
+allowedLosses:
+  weakAcks: [affected]
+  singleReplica: [affected]
+failOn: [secondBrokers]
 run: { engine: exhaustive }

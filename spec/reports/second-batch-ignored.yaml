@@ -17,6 +17,10 @@ report:
 config:
   zookeeper: { servers: 1 }
   kafka:
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
+    autoLeaderRebalance: false
     brokers: 2
     clients: 0
     reassignsThroughZooKeeper: true
@@ -39,4 +43,5 @@ config:
     preferredElections: 0
     reassignments: 2
 properties: [controllers-know-reassignments]
+failOn: [KAFKA-9478]
 run: { engine: exhaustive }

@@ -16,4 +16,5 @@ config:
   budgets: { serverCrashes: 1, serverDiskLosses: 1, memberChanges: 1 }
 otherBudgets: 0
 properties: [acknowledged-writes-survive]
+failOn: [serverDiskLosses, memberChanges]
 run: { engine: exhaustive }

@@ -12,6 +12,9 @@ report:
       means: With a second replica the broker replicates everything back from the new leader.
 config:
   kafka:
+    autoLeaderRebalance: false
+    producer: givesUp
+    produceRequests: 1
     brokers: 2
     acks: ["all"]
     consumer: idle

@@ -15,4 +15,5 @@ config:
   zookeeper: { grain: server, observers: 1, election: oracleWithEpoch, newLeaderSteps: atOnce, snapshotTransfer: atOnce }
   budgets: { writes: 0, serverCrashes: 0, transactions: 2, stalledCommits: 1 }
 properties: [servers-agree]
+failOn: [ZOOKEEPER-3598]
 run: { engine: exhaustive }

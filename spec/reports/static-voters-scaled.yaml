@@ -11,7 +11,7 @@ report:
       means: With one controller more, nobody is elected without the old one. So add one at a time, or use a dynamic quorum.
 config:
   kraft: { grain: voters, voterIdentity: number, controllers: 1, spareControllers: 2, newMembers: [1, 2, 3] }
-  kafka: { brokers: 1, clients: 0, topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1 } } }
+  kafka: { autoLeaderRebalance: false, producer: givesUp, acks: [all, "1", "0"], produceRequests: 1, brokers: 1, clients: 0, topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1 } } }
   start: settled
   inFlight: dropped
   prompt: [clients, metadata, control, fetches, checkpoints]

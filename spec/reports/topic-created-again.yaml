@@ -22,6 +22,10 @@ report:
 config:
   zookeeper: { servers: 1 }
   kafka:
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
+    autoLeaderRebalance: false
     brokers: 2
     topicIds: "off"
     metadataEpoch: compared

@@ -13,6 +13,9 @@ report:
 config:
   zookeeper: { servers: 1 }
   kafka:
+    producer: givesUp
+    produceRequests: 1
+    autoLeaderRebalance: false
     brokers: 2
     acks: [all]
     consumer: idle
@@ -23,4 +26,5 @@ config:
   prompt: [clients, zookeeper, control, checkpoints]
   budgets: { topicsExpanded: 1, brokerCrashes: 1, records: 0, serverCrashes: 0, sessionExpiries: 0, cuts: 0, slowFollowers: 0, controllerMoves: 0, topicsCreated: 0, topicsDeleted: 0, configsAltered: 0, preferredElections: 0 }
 properties: [writes-go-on]
+failOn: [KAFKA-7362]
 run: { engine: exhaustive }

@@ -13,6 +13,10 @@ report:
 config:
   zookeeper: { servers: 1 }
   kafka:
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
+    autoLeaderRebalance: false
     brokers: 3
     topics: { orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 2 } }
   sites: { a: { processes: [broker1, broker2], cuts: 0, failures: 1 } }

@@ -11,6 +11,9 @@ report:
       means: Since 3.9 another replica leads, and the records that it lacks are lost.
 config:
   kafka:
+    autoLeaderRebalance: false
+    producer: givesUp
+    produceRequests: 1
     brokers: 2
     acks: ["1"]
     consumer: idle

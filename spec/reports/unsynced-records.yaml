@@ -13,6 +13,9 @@ report:
       means: Since Kafka 4.0 a broker that was killed leaves the ISR, and a replica with all records leads.
 config:
   kafka:
+    autoLeaderRebalance: false
+    producer: givesUp
+    produceRequests: 1
     brokers: 2
     acks: ["all"]
     consumer: idle

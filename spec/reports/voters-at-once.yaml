@@ -12,7 +12,7 @@ report:
       means: So voters join one by one, which Kafka supports since 3.9.
 config:
   kraft: { grain: voters, controllers: 1, spareControllers: 2 }
-  kafka: { brokers: 1, clients: 0, topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1 } } }
+  kafka: { autoLeaderRebalance: false, producer: givesUp, acks: [all, "1", "0"], produceRequests: 1, brokers: 1, clients: 0, topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1 } } }
   start: settled
   inFlight: dropped
   prompt: [clients, metadata, control, elections, fetches, checkpoints]

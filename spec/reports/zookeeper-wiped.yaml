@@ -17,6 +17,10 @@ report:
 config:
   zookeeper: { servers: 1 }
   kafka:
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
+    autoLeaderRebalance: false
     brokers: 1
     clients: 0
     topics: { orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1 } }
@@ -25,4 +29,5 @@ config:
   prompt: [clients, zookeeper, control, checkpoints]
   budgets: { serverCrashes: 1, serverDiskLosses: 1, brokerCrashes: 1, records: 0, sessionExpiries: 0, cuts: 0, slowFollowers: 0, controllerMoves: 0, topicsCreated: 0, topicsDeleted: 0, configsAltered: 0, preferredElections: 0 }
 properties: [cluster-heals]
+failOn: [serverDiskLosses]
 run: { engine: exhaustive }

@@ -43,7 +43,7 @@
   also: [KIP-534]
   choice: compaction.tombstones
   history:
-    - { is: atOnce, from: 0.10.1.0, until: 0.10.2.0, see: KAFKA-4529 }
+    - { is: atOnce, from: 0.10.1.0, until: 0.10.2.0, backports: [0.10.1.1], see: KAFKA-4529 }
   status: modelled
   coarse: >-
     Time passes in whole periods of delete.retention.ms. Older releases compared the modification times of segments,
@@ -64,7 +64,7 @@
   source: { document: Apache Kafka 4.4.0, section: CleanedTransactionMetadata.onControlBatchRead }
   choice: compaction.markers
   history:
-    - { is: bySegment, until: 2.3.0, see: KAFKA-8351 }
+    - { is: bySegment, until: 2.3.0, backports: [2.2.2], see: KAFKA-8351 }
   status: modelled
 
 - id: compaction.marker-keys
@@ -76,7 +76,7 @@
   source: { document: Apache Kafka 4.4.0, section: Cleaner.cleanInto }
   choice: compaction.markerKeys
   history:
-    - { is: compared, until: 3.3.0, see: KAFKA-14055 }
+    - { is: compared, until: 3.3.0, backports: [3.0.2, 3.1.2, 3.2.1], see: KAFKA-14055 }
   status: modelled
 
 - id: compaction.full-offset-map
@@ -89,7 +89,7 @@
   source: { document: Apache Kafka 4.4.0, section: Cleaner.cleanSegments }
   choice: compaction.partialIndex
   history:
-    - { is: cleanedPart, until: 3.2.0, see: KAFKA-13727 }
+    - { is: cleanedPart, until: 3.2.0, backports: [2.8.2, 3.0.2, 3.1.1], see: KAFKA-13727 }
   status: modelled
 
 - id: compaction.producer-batch
@@ -126,7 +126,12 @@
   choice: compaction.lastBatch
   history:
     - { is: removed, until: 4.0.0, backports: [3.9.2], see: KAFKA-17076 }
-    - { is: kept, until: 4.4.0, see: KAFKA-20452 }
+    - is: kept
+      until: 4.4.0
+      see: KAFKA-20452
+      bug:
+        says: The cleaner can remove the batch that ends at the high watermark, so readers stay before the gap.
+        harm: unread
   status: modelled
 
 - id: compaction.independent-replicas
@@ -189,7 +194,7 @@
   source: { document: Apache Kafka 4.4.0, section: CompletedFetch.containsAbortMarker }
   choice: compaction.emptyMarkers
   history:
-    - { is: fatal, from: 0.11.0.1, until: 2.1.0, see: KAFKA-7467 }
+    - { is: fatal, from: 0.11.0.1, until: 2.1.0, backports: [2.0.1], see: KAFKA-7467 }
   status: modelled
 
 - id: compaction.recovery
@@ -214,7 +219,12 @@
   source: { document: Apache Kafka 4.4.0, section: UnifiedLog.truncateTo }
   choice: compaction.stableAfterTruncation
   history:
-    - { is: recomputed, until: 3.1.0, see: KAFKA-12554 }
+    - is: recomputed
+      until: 3.1.0
+      see: KAFKA-12554
+      bug:
+        says: A truncation recomputes the last stable offset, so the cleaner of a follower can pass an open transaction.
+        harm: atomicity
   status: modelled
   coarse: >-
     Only the truncation after a restart does this. In Kafka, the second of two truncations can do it too.

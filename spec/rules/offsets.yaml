@@ -328,7 +328,12 @@
   also: [KIP-211, KIP-496]
   choice: group.offsetExpiry
   history:
-    - { is: sinceCommit, until: 2.1.0, see: KAFKA-4682 }
+    - is: sinceCommit
+      until: 2.1.0
+      see: KAFKA-4682
+      bug:
+        says: A committed offset expires while its consumer still runs.
+        harm: duplicates
   status: modelled
   coarse: >-
     Only the model consumer-groups has it. A budget replaces the clock, and offsets expire one by one at the latest coordinator.

@@ -37,7 +37,13 @@
   source: { document: Apache Kafka 4.4.0, section: UnifiedLog.maybeStartTransactionVerification }
   choice: transactions.epochBeforeVerification
   history:
-    - { is: ignored, from: 3.6.0, until: 4.0.0, see: KAFKA-14563 }
+    - is: ignored
+      from: 3.6.0
+      until: 4.0.0
+      see: KAFKA-14563
+      bug:
+        says: A leader treats an open transaction of any producer epoch as that of a record, and does not verify the record.
+        harm: atomicity
     - { is: olderVerified, until: 4.1.0, see: KAFKA-18042 }
   unnoticed:
     olderVerified: >-

@@ -113,7 +113,7 @@
   also: [KAFKA-5351]
   choice: transactions.failedStateWrite
   history:
-    - { is: keepsExpiry, until: 2.1.0, see: KAFKA-7519 }
+    - { is: keepsExpiry, until: 2.1.0, backports: [2.0.1], see: KAFKA-7519 }
   status: modelled
 
 - id: transactions.stored-state
@@ -478,7 +478,7 @@
     lines: [148, 176]
   choice: transactions.markerWithoutReplica
   history:
-    - { is: countsAsWritten, until: 1.0.0, see: KAFKA-5610 }
+    - { is: countsAsWritten, until: 1.0.0, backports: [0.11.0.1], see: KAFKA-5610 }
   status: modelled
   coarse: >-
     Only the model `transactions` has the older rule. There any change of a leader can be a move of the partition, and
@@ -501,7 +501,7 @@
     lines: [1048, 1084]
   choice: transactions.timeoutEpoch
   history:
-    - { is: kept, until: 1.0.0, see: KAFKA-6119 }
+    - { is: kept, until: 1.0.0, backports: [0.11.0.2], see: KAFKA-6119 }
   status: modelled
   coarse: >-
     There is no clock. A transaction can time out at any moment, within a budget. It needs no budget if no running
@@ -614,13 +614,18 @@
   details: >-
     It treats the topic as deleted. A producer finds no leader for a deleted topic, so its send fails and it aborts.
 
-    With ZooKeeper, a broker that has just started can lead before it has the metadata of all partitions.
+    With ZooKeeper, a broker that has just started can lead before it has the metadata of all partitions. Under
+    `completeMetadata` it cannot, because the first UpdateMetadata has them all. So only a deleted topic is missing.
   source:
     repo: apache/kafka
     commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
     path: core/src/main/scala/kafka/coordinator/transaction/TransactionMarkerChannelManager.scala
     lines: [339, 412]
   choice: transactions.unknownPartition
+  history:
+    - { is: completeMetadata, until: 2.2.0, see: KAFKA-7537 }
+  unnoticed:
+    completeMetadata: This is the safer rule.
   since: 0.11.0
   status: modelled
   coarse: >-

@@ -33,7 +33,7 @@ vary:
 # `check` replays the stored counterexamples too. For these settings, each may use its own value.
 tracesMaySet: [kafka.producers]
 # Known bugs of the release. `quorate bugs returning-key` explains one.
-knownDefects: all
+knownBugs: all
 run:
   runs: 1500
   seed: 1

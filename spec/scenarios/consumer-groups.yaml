@@ -44,7 +44,7 @@ vary:
 tracesMaySet: [kafka.topics, consumers.*.protocol, consumers.*.assignors, consumers.*.instanceId, consumers.*.topics,
   consumers.*.autoCommit, consumers.*.commitOnRevoke, consumers.*.starts]
 # Known bugs of the release. `quorate bugs two-owners` explains one.
-knownDefects: all
+knownBugs: all
 run:
   runs: 2400
   seed: 1

@@ -7,6 +7,10 @@ config:
   zookeeper:
     servers: 3
   kafka:
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
+    autoLeaderRebalance: false
     brokers: 3
     topics:
       orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 2 }
@@ -75,7 +79,7 @@ tracesMaySet: [kafka.brokers, kafka.topics, kafka.acks, kafka.clients, kafka.pro
   zookeeper.servers]
 
 # Known bugs of the release. `quorate bugs missed-epoch` explains one.
-knownDefects:
+knownBugs:
   - missed-epoch
   - leaderless-partition
   - lost-isr-answer
@@ -134,6 +138,10 @@ allowedLosses:
   recreatedTopics: [affected]        # the records below a consumer's offset from the deleted topic
   secondBrokers: [affected]          # the records of the process that is replaced
   serverDiskLosses: [affected]       # what rests on the metadata, once ZooKeeper has lost some
+  # Some of the clusters have weak settings.
+  weakAcks: [affected]
+  minIsrOne: [affected]
+  singleReplica: [affected]
 
 run:
   runs: 920

@@ -52,7 +52,7 @@ tracesMaySet: [servers, newServers, clients, attachedTo, sites, zookeeper.observ
   zookeeper.snapCount, zookeeper.commitLogCount, zookeeper.zxidsPerEpoch]
 
 # Known bugs of the release. `quorate bugs ZOOKEEPER-4882` explains one.
-knownDefects:
+knownBugs:
   - kept-transaction
   - log-behind-snapshot
   - interrupted-truncation

@@ -41,7 +41,7 @@ vary:
 # `check` replays the stored counterexamples too. For these settings, each may use its own value.
 tracesMaySet: [kafka.topics, consumers.*.protocol, consumers.*.assignors, consumers.*.instanceId, consumers.*.listener, consumers.*.starts]
 # Known bugs of the release. `quorate bugs background-rejoin` explains one.
-knownDefects: all
+knownBugs: all
 run:
   runs: 360
   seed: 1

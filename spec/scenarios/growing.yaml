@@ -6,6 +6,10 @@ about: Four brokers and a spare one; brokers added and removed, topics expanded,
 config:
   zookeeper: { servers: 3 }
   kafka:
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
+    autoLeaderRebalance: false
     brokers: 4
     spareBrokers: 1
     topics:
@@ -34,9 +38,11 @@ config:
 properties: all
 
 # Known bugs of the release. `quorate bugs undone-reassignment` explains one.
-knownDefects: all
+knownBugs: all
 
 allowedLosses:
   secondBrokers: [affected]   # the records of the process that is replaced
+  weakAcks: [affected]
+  minIsrOne: [affected]
 
 run: { engine: random, runs: 500, depth: 200, seed: 1 }

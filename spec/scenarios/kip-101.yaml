@@ -7,6 +7,10 @@ about: Followers truncate to their own high watermark, as before KIP-101
 config:
   zookeeper: { servers: 1 }
   kafka:
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
+    autoLeaderRebalance: false
     truncation: highWatermark
     topics:
       orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 2 }
@@ -29,5 +33,9 @@ config:
 properties:
   - acknowledged-records-survive
   - in-sync-replicas-hold-acknowledged-records
+
+# This cluster has weak settings. Remove a line to see the loss that it accepts.
+allowedLosses:
+  weakAcks: [affected]
 
 run: { engine: exhaustive }

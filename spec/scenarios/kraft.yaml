@@ -5,6 +5,10 @@ about: Up to five KRaft controllers, four brokers and two topics, with every typ
 
 config:
   kafka:
+    autoLeaderRebalance: false
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
     brokers: 3
     topics:
       orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 2 }
@@ -88,7 +92,7 @@ tracesMaySet: [kafka.brokers, kafka.topics, kafka.acks, kafka.clients, kafka.pro
   kraft.controllers, kraft.spareControllers]
 
 # Known bugs of the release. `quorate bugs missed-epoch` explains one.
-knownDefects:
+knownBugs:
   - missed-epoch
   - removed-replica
   - forgotten-isr-request
@@ -143,6 +147,10 @@ allowedLosses:
   recreatedTopics: [affected]        # the records below a consumer's offset from the deleted topic
   secondBrokers: [affected]          # the records of the process that is replaced
   controllerDiskLosses: [affected]   # recovery, once a majority of the voters is gone
+  # Some of the clusters have weak settings.
+  weakAcks: [affected]
+  minIsrOne: [affected]
+  singleReplica: [affected]
 
 run:
   runs: 1130

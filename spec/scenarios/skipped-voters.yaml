@@ -7,6 +7,10 @@ otherBudgets: 0
 config:
   kraft: { grain: voters, controllers: 3, spareControllers: 0 }
   kafka:
+    autoLeaderRebalance: false
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
     brokers: 1
     clients: 0
     topics:
@@ -15,6 +19,9 @@ config:
   prompt: [control, elections, checkpoints]
   budgets: { topicsDeleted: 1, topicsCreated: 1, controllerStops: 1, voterChanges: 2, electionTimeouts: 1 }
 properties: [committed-metadata-stays]
+
+# No release fixes this bug, so a check would otherwise name it and pass.
+failOn: [skipped-voters]
 
 run:
   engine: exhaustive

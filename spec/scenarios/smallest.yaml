@@ -8,6 +8,10 @@ about: One ZooKeeper server, two brokers, one partition, one record, one crash, 
 config:
   zookeeper: { servers: 1 }
   kafka:
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
+    autoLeaderRebalance: false
     brokers: 2
     topics:
       orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1 }
@@ -46,6 +50,10 @@ properties:
   - cluster-heals
 
 # A known bug of the release. `quorate bugs lost-isr-answer` explains it.
-knownDefects: [lost-isr-answer]
+knownBugs: [lost-isr-answer]
+
+# This cluster has weak settings. Remove a line to see the loss that it accepts.
+allowedLosses:
+  weakAcks: [affected]
 
 run: { engine: exhaustive }

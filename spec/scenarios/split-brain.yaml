@@ -6,6 +6,10 @@ otherBudgets: 0
 config:
   kraft: { grain: raft, controllers: 3, votes: twice }
   kafka:
+    autoLeaderRebalance: false
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
     brokers: 1
     clients: 0
     topics:

@@ -6,10 +6,14 @@ about: Transactions on three brokers with KRaft, under failovers, lost disks, re
 
 config:
   kafka:
+    autoLeaderRebalance: false
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
     brokers: 3
     topics:
       orders: { partitions: 2, replicationFactor: 2, minInsyncReplicas: 1 }
-  transactions: {}
+  transactions: { isolationLevel: read_committed, offsetReset: earliest, offsetsTopic: { minInsyncReplicas: 2 } }
   # How often each may happen in one run. Each run picks a few types at random, and favours larger budgets.
   budgets:
     transactionsBegun: 6
@@ -65,7 +69,13 @@ vary:
     - { prompt: [checkpoints] }
 
 # All known bugs of the release. `quorate bugs torn-transaction` explains one.
-knownDefects: all
+knownBugs: all
+
+# This cluster has weak settings. Remove a line to see the loss that it accepts.
+allowedLosses:
+  weakAcks: [affected]
+  minIsrOne: [affected]
+  singleReplica: [affected]
 
 run:
   runs: 250

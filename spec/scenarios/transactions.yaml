@@ -5,6 +5,7 @@ model: transactions
 about: Transactional producers of both protocols, their coordinator and an application that commits offsets, with every fault type
 
 config:
+  transactions: { isolationLevel: read_committed, offsetReset: earliest }
   # How often each may happen in one run. Each run picks a few types at random, and favours larger budgets.
   budgets:
     transactionsBegun: 6
@@ -45,7 +46,7 @@ vary:
 tracesMaySet: [kafka.partitions, transactions.producers, transactions.recordsPerTransaction, transactions.maxEpoch]
 
 # Known bugs of the release. `quorate bugs torn-transaction` explains one.
-knownDefects:
+knownBugs:
   - unlisted-partition
   - torn-transaction
   - returning-producer

@@ -5,6 +5,10 @@ about: A KRaft controller, three brokers, two topics, one client, and the usual 
 
 config:
   kafka:
+    autoLeaderRebalance: false
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
     brokers: 3
     topics:
       orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 2 }
@@ -25,7 +29,11 @@ config:
     preferredElections: 2
     reassignments: 1
 
-knownDefects: all
+knownBugs: all
+
+# This cluster has weak settings. Remove a line to see the loss that it accepts.
+allowedLosses:
+  weakAcks: [affected]
 
 run:
   engine: random

@@ -7,6 +7,10 @@ config:
   zookeeper:
     servers: 3
   kafka:
+    producer: givesUp
+    acks: [all, "1", "0"]
+    produceRequests: 1
+    autoLeaderRebalance: false
     brokers: 3
     topics:
       orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 2 }
@@ -29,7 +33,11 @@ config:
     preferredElections: 1
     reassignments: 1
 
-knownDefects: all
+knownBugs: all
+
+# This cluster has weak settings. Remove a line to see the loss that it accepts.
+allowedLosses:
+  weakAcks: [affected]
 
 run:
   engine: random

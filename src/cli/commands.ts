@@ -36,7 +36,13 @@ const table: Readonly<Record<string, Command>> = {
     onStop: "report",
     searches: true,
   },
-  merge: { load: async () => (await import("./merge/command.ts")).merge, searches: true, pointsToHelp: true },
+  merge: {
+    load: async () => (await import("./merge/command.ts")).merge,
+    // All systems, and with them the code of events.
+    systems: async () => undefined,
+    searches: true,
+    pointsToHelp: true,
+  },
   replay: {
     load: async () => (await import("./replay/command.ts")).replay,
     systems: async (args) => (await import("./replay/command.ts")).findModelName(args),

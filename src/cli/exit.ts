@@ -12,8 +12,7 @@ export const exitCodes = {
   violated: 1,
   undecided: 2,
   unreached: 3,
-  reached: 0,
-} as const satisfies Record<Verdict | "reached", number>
+} as const satisfies Record<Verdict, number>
 
 const exitUsage = 64
 const exitBadSpec = 65
@@ -42,6 +41,7 @@ export const errorExitCodes = {
   MEMORY: exitCodes.undecided,
   TIME: exitCodes.undecided,
   UNREACHABLE: exitUnreachable,
+  UNWRITABLE: exitUnwritable,
 } as const satisfies Record<ErrorCode, number>
 
 /** The exit code for several results: an interrupt, then a violation, then undecided, then an unreached goal. */

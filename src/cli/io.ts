@@ -7,6 +7,8 @@ export interface Io extends CheckHost {
   readonly out: (line: string) => void
   /** The exit code will not change any more. Ends the program if nobody reads its results. */
   readonly settled?: (code: number) => void
+  /** An output that the user has asked for is missing. `main` sets this, and turns the exit code 0 into 74. */
+  readonly onUnwritten?: () => void
   /** Whether progress can be one line that changes. */
   readonly isTerminal: boolean
   /** Whether to use colours; no meaning depends on them alone. */
@@ -41,12 +43,17 @@ export function escapeOutput(io: Io): Io {
   const own = new RegExp(String.raw`\\u001b(\[\d+)${seal}m`, "g")
   const clean = (text: string): string =>
     text.replaceAll(/[^\n\t]+/g, escapeControlCharacters).replaceAll(own, "\u001b$1m")
-  const [out, err, status] = [io.out, io.err, io.status].map((print) => (line: string) => print(clean(line)))
-  // The width is a getter, because a terminal can change it.
-  return Object.assign(Object.defineProperties({} as Io, Object.getOwnPropertyDescriptors(io)), {
-    seal,
-    out,
-    err,
-    status,
-  })
+  return extendIo(filterOutput(io, clean), { seal })
 }
+
+/** Wraps an `Io` so that all that it prints goes through a function. */
+export const filterOutput = (io: Io, filter: (text: string) => string): Io =>
+  extendIo(io, {
+    out: (line) => io.out(filter(line)),
+    err: (line) => io.err(filter(line)),
+    status: (line) => io.status(filter(line)),
+  })
+
+/** Unlike a spread, this keeps the getter of the width, which a terminal can change. */
+export const extendIo = (io: Io, changes: Partial<Io>): Io =>
+  Object.assign(Object.defineProperties({} as Io, Object.getOwnPropertyDescriptors(io)), changes)

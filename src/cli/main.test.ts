@@ -45,7 +45,6 @@ describe("check", () => {
         { name: "both-full", verdict: "reached" },
       ],
       coverage: { neverEnabled: [], goals: { "both-full": expect.any(Number) } },
-      violation: null,
     })
     const withoutSeconds = (text: string): string => text.replace(/"seconds": [\d.]+/, "")
     expect(withoutSeconds(first.out)).toBe(withoutSeconds(second.out))
@@ -56,7 +55,7 @@ describe("check", () => {
     const folder = join(root, "found")
     const { code, out } = run("check", "--set", "target=2", "--trace-dir", folder, "--json")
     expect(code).toBe(1)
-    const { violation } = JSON.parse(out) as { violation: { traceFile: string; length: number; steps: unknown[] } }
+    const [violation] = JSON.parse(out).violations
     expect(violation).toMatchObject({
       property: "never-the-target",
       length: 2,
@@ -68,11 +67,11 @@ describe("check", () => {
     const fixed = run("replay", violation.traceFile, "--set", "target=9")
     expect([fixed.code, fixed.out.split("\n").at(-1)]).toEqual([
       0,
-      "✓ fixed: 2 steps ran as recorded, and never-the-target is not violated",
+      "✓ passed: 2 steps ran as recorded, and never-the-target is not violated (fixed)",
     ])
     const impossible = run("replay", violation.traceFile, "--set", "pouring=forbidden", "--json")
     expect(impossible.code).toBe(0)
-    expect(JSON.parse(impossible.out)).toMatchObject({ verdict: "fixed", leftOut: [{ step: 2, action: "Pour" }] })
+    expect(JSON.parse(impossible.out)).toMatchObject({ verdict: "passed", leftOut: [{ step: 2, action: "Pour" }] })
   })
 
   test("exhaustively, holds where every state was visited", () => {
@@ -86,7 +85,7 @@ describe("check", () => {
     [["--engine", "exhaustive", "--max-states", "3"], "undecided", 2],
     [["--runs", "1", "--depth", "2"], "unreached", 3],
     [["--runs", "5", "--depth", "1", "--property", "never-the-target"], "unreached", 3],
-    [["--set", "target=5", "--property", "none"], "passed", 0],
+    [["--set", "target=5", "--property", "none"], "undecided", 2],
     [["--budget", "1ms"], "undecided", 2],
     [["--budget", "1ms", "--engine", "exhaustive"], "undecided", 2],
     [["--set", "target=5", "--property", "both-full"], "passed", 0],
@@ -95,10 +94,10 @@ describe("check", () => {
     expect([(JSON.parse(out) as { verdict: string }).verdict, code]).toEqual([verdict, exitCode])
   })
 
-  test("runs that check nothing say so, and runs that were asked not to check pass", () => {
+  test("runs that check nothing say so, also if they were asked not to check", () => {
     const { out } = run("check", "--depth", "1", "--property", "never-the-target")
     expect(out).toMatch(/unreached: .*[\s\S]*Unreached: nothing was checked, since no run took a step/)
-    expect(run("check", "--property", "none").out).toMatch(/✓ passed: .*\n {2}Checked 0 properties/)
+    expect(run("check", "--property", "none").out).toMatch(/\? undecided: [\s\S]*it checked nothing/)
   })
 
   test("several scenarios give one document, and the exit code of what matters most", () => {

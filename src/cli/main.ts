@@ -2,12 +2,15 @@ import { formatBuild } from "../support/build-id.ts"
 import { QuorateError } from "../support/errors.ts"
 import { formatSuggestion } from "../support/nearest.ts"
 import { packageRoot } from "../support/package-root.ts"
+import { findSecretsInWords } from "../support/secrets/find.ts"
+import { findInheritedSecrets, maskOutput, rememberSecrets } from "../support/secrets/known.ts"
 import { version } from "../support/version.ts"
 import { commands, type RunCommand } from "./commands.ts"
 import type { CommandContext } from "./context.ts"
 import type { ExitCode } from "./exit.ts"
 import { mainHelp } from "./help.ts"
-import type { Io } from "./io.ts"
+import { filterOutput, type Io } from "./io.ts"
+import { withOutputs } from "./print/output-files.ts"
 import { runCommand } from "./run-command.ts"
 
 /** The code, models and files that the program works with; tests use their own. */
@@ -20,8 +23,11 @@ export interface ProgramParts extends Pick<CommandContext, "systems" | "incident
 /** Runs one command line, and gives the exit code. Never throws. */
 export function main(argv: readonly string[], io: Io, { run, root = packageRoot, ...parts }: ProgramParts): ExitCode {
   const [name = ""] = argv
-  return runCommand(argv, io, commands.has(name) ? name : undefined, (help) =>
-    dispatch(argv, run, { ...parts, io, root, help }),
+  rememberSecrets([...findSecretsInWords(argv).flat(), ...findInheritedSecrets()])
+  return withOutputs(filterOutput(io, maskOutput), (io) =>
+    runCommand(argv, io, commands.has(name) ? name : undefined, (help) =>
+      dispatch(argv, run, { ...parts, io, root, help }),
+    ),
   )
 }
 

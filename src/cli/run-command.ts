@@ -84,7 +84,7 @@ function suggestNextStep(
   command: string | undefined,
   program: string,
 ): readonly string[] {
-  if (details?.hasNextStep) return []
+  if (details?.hasNextStep || code === "UNWRITABLE") return []
   if (commands.get(command ?? "")?.pointsToHelp) return [`See ${program} help ${command}`]
   switch (code) {
     case "USAGE":

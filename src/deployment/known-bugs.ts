@@ -2,10 +2,17 @@
 
 import { join } from "node:path"
 import { findReleaseProfile } from "../driver/release.ts"
-import { readEntriesWith } from "../formats/spec/bugs.ts"
+import { readBugEntry, readEntriesWith } from "../formats/spec/bugs.ts"
 import type { BugPrecondition } from "../formats/spec/impact.ts"
-import { type CatalogueBug, listBugsInRelease, toCatalogueBug } from "../formats/spec/release-bugs.ts"
+import {
+  type CatalogueBug,
+  findUpgrade,
+  listBugsInRelease,
+  type ProductRelease,
+  toCatalogueBug,
+} from "../formats/spec/release-bugs.ts"
 import { packageRoot } from "../support/package-root.ts"
+import { partAt } from "../support/validate.ts"
 import type { InterpretedCluster } from "./interpret/interpret.ts"
 
 /**
@@ -14,10 +21,39 @@ import type { InterpretedCluster } from "./interpret/interpret.ts"
  */
 export interface ReleaseBugs {
   readonly release: string
-  readonly defects: readonly Pick<CatalogueBug, "id" | "says" | "isPredicted" | "evidence">[]
+  readonly defects: readonly ReleaseBug[]
 }
 
-let dataLossBugs: readonly CatalogueBug[] | undefined
+interface ReleaseBug extends Pick<CatalogueBug, "id" | "says" | "isPredicted" | "evidence"> {
+  /** The next release with the fix that can run the same cluster. */
+  readonly fixedIn?: string | undefined
+  /** Whether its counterexample loses an acknowledged record or write, although no disk fails or loses anything. */
+  readonly losesWithIntactDisks: boolean
+}
+
+type ReadBug = CatalogueBug & Pick<ReleaseBug, "losesWithIntactDisks">
+
+const folder = join(packageRoot, "spec/bugs")
+
+const readBugs = (pattern: RegExp): readonly ReadBug[] =>
+  readEntriesWith(pattern, folder).map((entry) => ({
+    ...toCatalogueBug(entry),
+    losesWithIntactDisks:
+      "document" in entry &&
+      /acknowledged-(records|writes)/.test(entry.property) &&
+      !diskBudgets.some((budget) => partAt(entry.document.data, ["config", "budgets", budget])),
+  }))
+
+const diskBudgets = ["lostDisks", "lostTails", "diskFailures", "serverDiskLosses"]
+
+/** Says what is wrong if the catalogue has no bug with exactly this id. */
+export function checkBugId(id: string): string | undefined {
+  const entry = readBugEntry(id, folder)
+  if (typeof entry === "string") return entry
+  return entry.id === id ? undefined : `expected the id ${entry.id}, found ${id}`
+}
+
+let dataLossBugs: readonly ReadBug[] | undefined
 
 /** Null if the release is not known. */
 export function findReleaseBugs({
@@ -25,7 +61,7 @@ export function findReleaseBugs({
   layout: { metadata, profiles, topics },
 }: InterpretedCluster): ReleaseBugs | null {
   if (release === undefined || profiles?.kafka === undefined) return null
-  dataLossBugs ??= readEntriesWith(/^harm: records$/m, join(packageRoot, "spec/bugs")).map(toCatalogueBug)
+  dataLossBugs ??= readBugs(/^harm: records$/m)
   const named = metadata.kind === "kraft" ? findReleaseProfile("kraft", profiles.kafka) : undefined
   const has: Readonly<Record<BugPrecondition, boolean>> = {
     zookeeper: metadata.kind === "zookeeper",
@@ -33,27 +69,24 @@ export function findReleaseBugs({
     followers: topics.some(({ replicationFactor }) => replicationFactor > 1),
     "min-isr": topics.some(({ minInsyncReplicas }) => minInsyncReplicas > 1),
   }
-  const defects = listBugsInRelease(dataLossBugs, { product: "kafka", version: release, mode: metadata.kind })
-    .filter(({ needs = [] }) => needs.every((need) => has[need]))
-    .map(summarizeBug)
-  return { release, defects }
+  const possible = dataLossBugs.filter(({ needs = [] }) => needs.every((need) => has[need]))
+  return { release, defects: summarizeBugs(possible, { product: "kafka", version: release, mode: metadata.kind }) }
 }
 
-let ofZooKeeper: readonly CatalogueBug[] | undefined
+let ofZooKeeper: readonly ReadBug[] | undefined
 
 /** The known bugs of a ZooKeeper release, worst first. An image tag such as `3.8` has the last patch of its series. */
-export function findZooKeeperBugs(release: string): readonly CatalogueBug[] {
-  ofZooKeeper ??= readEntriesWith(/^system: zookeeper$/m, join(packageRoot, "spec/bugs")).map(toCatalogueBug)
-  return listBugsInRelease(ofZooKeeper, { product: "zookeeper", version: release.replace(/^\d+\.\d+$/, "$&.99") })
+export function findZooKeeperBugs(release: string): readonly ReleaseBug[] {
+  ofZooKeeper ??= readBugs(/^system: zookeeper$/m)
+  return summarizeBugs(ofZooKeeper, { product: "zookeeper", version: release.replace(/^\d+\.\d+$/, "$&.99") })
 }
 
 /** Null if the release is not known. */
 export const findEnsembleBugs = ({ release }: InterpretedCluster): ReleaseBugs | null =>
-  release === undefined ? null : { release, defects: findZooKeeperBugs(release).map(summarizeBug) }
+  release === undefined ? null : { release, defects: findZooKeeperBugs(release) }
 
-const summarizeBug = ({ id, says, isPredicted, evidence }: CatalogueBug): ReleaseBugs["defects"][number] => ({
-  id,
-  says,
-  isPredicted,
-  evidence,
-})
+const summarizeBugs = (all: readonly ReadBug[], release: ProductRelease): readonly ReleaseBug[] =>
+  (listBugsInRelease(all, release) as readonly ReadBug[]).map((bug) => {
+    const { id, says, isPredicted, evidence, losesWithIntactDisks } = bug
+    return { id, says, isPredicted, evidence, fixedIn: findUpgrade(bug, release), losesWithIntactDisks }
+  })

@@ -29,6 +29,10 @@ export interface LayoutServer {
 export interface ClusterTopic extends ReplicationSettings {
   /** Null stands for the topics that will be created with the brokers' defaults. */
   readonly name: string | null
+  /** How many partitions it is created with, if the input says so. */
+  readonly partitionCount?: number | undefined
+  /** Its own `cleanup.policy`. */
+  readonly cleanupPolicy?: string | undefined
   /** Without them, the topic may be on any brokers that Kafka would choose. */
   readonly partitions?: readonly ObservedPartition[] | undefined
 }
@@ -133,6 +137,11 @@ export const internalTopicsOf = ({ offsets, transactions, usesTransactions }: Cl
   groups: [offsets],
   transactions: usesTransactions && transactions !== null ? [transactions] : [],
 })
+
+/** The topics that count for a verdict, each once. */
+export const listCheckedTopics = (layout: ClusterLayout): readonly ClusterTopic[] => [
+  ...new Set([...layout.topics, ...Object.values(internalTopicsOf(layout)).flat()]),
+]
 
 type Needed = Readonly<Record<"groups" | "transactions", readonly ClusterTopic[]>>
 

@@ -39,17 +39,20 @@ function readProfileOverrides(system: SystemName, name: string | undefined): rea
 
 const isUnclean = ({ path }: Override): boolean => path.join(".") === "kafka.uncleanElection"
 
-/** `unclean.leader.election.enable` where nobody sets it. It was true until Kafka 0.11. */
-export const isUncleanByDefault = ({ kafka }: ReleaseProfiles, { kind }: DriverMode): boolean =>
-  readProfileOverrides(kind === "kraft" ? "kraft" : "cluster", kafka).some(
-    (rule) => isUnclean(rule) && rule.value === "on",
-  )
+/** The releases that a cluster runs. */
+export interface ClusterRelease {
+  readonly profiles?: ReleaseProfiles | undefined
+  readonly metadata: DriverMode
+}
+
+/** The version of Kafka whose rules apply. Undefined for the latest. */
+export function findKafkaVersion({ profiles, metadata }: ClusterRelease): string | undefined {
+  const found = profiles?.kafka && findReleaseProfile(metadata.kind === "kraft" ? "kraft" : "cluster", profiles.kafka)
+  return typeof found === "object" ? found.profile.version : undefined
+}
 
 /** A configuration of the model with the rules of the versions that a cluster runs. */
-export function withReleaseRules<C>(
-  { profiles = {}, metadata }: { readonly profiles?: ReleaseProfiles; readonly metadata: DriverMode },
-  config: C,
-): C {
+export function withReleaseRules<C>({ profiles = {}, metadata }: ClusterRelease, config: C): C {
   const system = metadata.kind === "kraft" ? "kraft" : "cluster"
   const ofEnsemble = metadata.kind === "kraft" ? [] : readProfileOverrides("zookeeper", profiles.zookeeper)
   const ofKafka = readProfileOverrides(system, profiles.kafka).filter(

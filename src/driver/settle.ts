@@ -31,7 +31,13 @@ const settlingStepsMax = 20_000
 const readingStepsMax = 100
 
 /** What only an active controller does. Without a quorum there is none. */
-const needsQuorum = ["CommitMetadata", "ExpireLostSession", "HandleAlterPartition", "ElectPeriodically"]
+const needsQuorum = [
+  "CommitMetadata",
+  "ExpireLostSession",
+  "HandleAlterPartition",
+  "ElectPeriodically",
+  "RebalanceLeader",
+]
 
 /** The cluster continues on its own along one fair schedule, until it is at rest. */
 export function settle<S extends object>(

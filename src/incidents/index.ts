@@ -3,7 +3,9 @@
 
 export { adviseOnIncident } from "./advice/advice.ts"
 export { explainImpossible } from "./events/reasons.ts"
+export { listFindings } from "./findings/find.ts"
+export { listIncidentFindings, newIncidentBlamer } from "./findings/of-incident.ts"
 export { loadIncident } from "./load.ts"
 export { findLosses } from "./result/loss-watch.ts"
 export { searchTimings } from "./timings/search.ts"
-export { findSettingsLoss } from "./weak-settings.ts"
+export { findSettingsLoss, runWeakScripts } from "./weak-settings.ts"

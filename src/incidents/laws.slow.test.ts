@@ -35,7 +35,8 @@ function listRuns(file: GeneratedIncident, timings: number): readonly IncidentRu
   searchTimings(load(file), {
     selectProperties: () => [],
     named: [],
-    explain: () => [],
+    fails: () => false,
+    isGoalSearch: true,
     chanceOf: (timing) => deriveChance(1, "timing", timing),
     goesOn: (tried) => tried < timings,
     shouldStop: () => runs.length === timings,
@@ -51,7 +52,8 @@ const withoutOwnStep = ["hold", "hold-leader", "release", "heal", "read"]
 /** By event: what it waits for within a list. A request needs its messages, and a running broker its controlled shutdown. */
 const requests = ["write", "read", "lock", "create"]
 const waitsForController = ["restart", "move", "lose-disk", "lose-tail"]
-const timeouts = /^(ExpireLostSession|ShrinkIsr|RequestTimesOut|CheckpointHighWatermarks|ElectPeriodically)/
+const timeouts =
+  /^(ExpireLostSession|ShrinkIsr|RequestTimesOut|CheckpointHighWatermarks|ElectPeriodically|RebalanceLeader)/
 
 /** The last event changes nothing or fails in the settled run, and happens in some other timings. */
 function withNeedlessEvent(model: GeneratedIncident["model"]): GeneratedIncident {
@@ -157,7 +159,7 @@ describe.each(drivenModelNames)("%s", (model) => {
         const items = file.events.map((list) =>
           form(list.map((event) => chosen.reduce((text, spell) => spell(text), event))),
         )
-        const text = `model: ${model}\nconfig: ${JSON.stringify(file.config)}\nevents:\n${items.join("\n")}\n`
+        const text = `${model === "zookeeper" ? "" : "extends: recommended\n"}model: ${model}\nconfig: ${JSON.stringify(file.config)}\nevents:\n${items.join("\n")}\n`
         expect(resultOf(load(text))).toEqual(resultOf(load(file)))
       },
     )
@@ -221,7 +223,7 @@ describe.each(["kraft", "cluster"] as const)("%s", (model) => {
         const config = isDotted ? Object.fromEntries(entries.map(([key, value]) => [`kafka.${key}`, value])) : { kafka }
         const { topics } = (load({ model, config, events: [`read ${topic}`] }).config as { kafka: { topics: object } })
           .kafka
-        const [partitions, replicationFactor, minInsyncReplicas] = topic === "payments" ? [2, 2, 1] : [1, 3, 2]
+        const [partitions, replicationFactor, minInsyncReplicas] = [1, 3, 2]
         expect(Object.keys(topics)).toEqual([topic])
         expect(topics).toMatchObject({
           [topic]: {

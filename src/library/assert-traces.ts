@@ -1,5 +1,7 @@
 import { readdirSync, statSync } from "node:fs"
 import { join, sep } from "node:path"
+import type { Candidates } from "../commands/replay/guesses.ts"
+import { judgeReplay, loadReplay, type ReplayOptions } from "../commands/replay/replay.ts"
 import { resolveClusterKey } from "../deployment/index.ts"
 import { sameData } from "../engine/data.ts"
 import type { Model, Property } from "../engine/index.ts"
@@ -7,17 +9,19 @@ import { takeEnabledSteps } from "../engine/walk.ts"
 import { extendSystems } from "../formats/spec/extension.ts"
 import { customOrigin, isCustom, originOf } from "../formats/spec/model-origin.ts"
 import { toOverrides } from "../formats/spec/variations.ts"
-import { type Judgement, judgeTrace } from "../formats/trace/judge.ts"
-import { listsEvents, readTrace, type Trace } from "../formats/trace/read.ts"
+import { judgeTrace } from "../formats/trace/judge.ts"
+import { listsEvents } from "../formats/trace/read.ts"
 import { storyText } from "../formats/trace/story-text.ts"
 import type { TraceStep } from "../formats/trace/trace.ts"
-import { loadIncident } from "../incidents/load.ts"
+import * as incidents from "../incidents/index.ts"
+import { assertPass } from "../report/assert.ts"
+import { decide, markOf } from "../report/decide.ts"
 import { QuorateError } from "../support/errors.ts"
 import { checkOptionNames } from "../support/known-options.ts"
 import { packageRoot } from "../support/package-root.ts"
 import { readDocument } from "../support/yaml/document.ts"
 import { systems } from "./models.ts"
-import { judgeIncidentFile } from "./simulation/judge-incident.ts"
+import { describeFailure, type FileFailure, judgeIncidentFile, notRun, unmet } from "./simulation/judge-incident.ts"
 import type { Simulation } from "./simulation/simulate.ts"
 import type { ExtensionOptions } from "./types.ts"
 
@@ -30,17 +34,17 @@ export interface AssertTracesOptions<S extends object = object, Own extends obje
   readonly model?: Model<S>
   /** Changes the configuration of each trace, as `--set` does: `{ "kafka.min.insync.replicas": 2 }`. */
   readonly set?: Readonly<Record<string, unknown>>
-  /** `fixed`, the default: no trace may violate a property. `violated`: each must still violate the one that it names. */
+  /** `fixed`, the default: each file must pass, as in `quorate replay`. `violated`: each must still violate the one that it names. */
   readonly expect?: "fixed" | "violated"
   /** Skips the steps that your fix has made impossible, and checks the others. By default such a step fails the assertion. */
   readonly skipImpossibleSteps?: boolean
-  /** For incident files: the `check` that `assertRuns` had. Without it, an incident that names no property must lose nothing. */
+  /** For incident files: the `check` that `assertRuns` had. */
   check?(cluster: Simulation): unknown
 }
 
 /**
  * Replays all traces and incident files in a folder and below it as regression tests, and returns their paths. Throws with the timeline of each one
- * that violates a property. It also throws if there is no trace, or if one no longer runs.
+ * that `quorate replay` does not pass. It also throws if there is no trace, or if one no longer runs.
  *
  * @example
  * test("old counterexamples stay fixed", () => { assertTraces("traces", { properties, rules }) })
@@ -60,21 +64,27 @@ export function assertTraces<S extends object, Own extends object = never>(
   const files = listTraceFiles(folder)
   if (options.check !== undefined && !files.some((file) => listsEvents(readDocument(file))))
     throw new QuorateError("USAGE", `assertTraces: check has no effect, because ${folder} has no incident file`)
-  const failures = files.flatMap((file) => {
+  const failures = files.flatMap((file): FileFailure | [] => {
     try {
       const overrides = toOverrides(set)
-      const document = resolveClusterKey(readDocument(file), { overrides })
+      const document = resolveClusterKey(readDocument(file, "BAD_TRACE"), { overrides })
+      const how = { systems: extended, overrides, root: packageRoot, incidents, checksOwnProperties: true }
+      const candidates = loadReplay(document, how)
       const failure = listsEvents(document)
-        ? judgeIncidentFile(loadIncident(document, { systems: extended, overrides, root: packageRoot }), options)
-        : checkTrace(readTrace(file, extended, overrides), options)
-      return failure === undefined ? [] : `${file}: ${failure}`
+        ? judgeIncidentFile(candidates, how, options)
+        : checkTrace(candidates, how, options)
+      return failure === undefined ? [] : { ...failure, text: `${file}: ${failure.text}` }
     } catch (error) {
       if (!(error instanceof QuorateError)) throw error
-      return error.message.startsWith(file) ? error.message : `${file}: ${error.message}`
+      return notRun(error.message.startsWith(file) ? error.message : `${file}: ${error.message}`)
     }
   })
-  if (failures.length === 0) return files
-  throw new Error([`Failed traces in ${folder}: ${failures.length} of ${files.length}`, ...failures].join("\n\n"))
+  // Each file has tolerated what it accepts already.
+  const findings = failures.flatMap(({ violations }) => violations)
+  const report = decide({ faults: "given", strict: true, findings, doubts: failures.flatMap(({ doubts }) => doubts) })
+  const texts = failures.map(({ text }) => text)
+  assertPass(report, () => [`Failed traces in ${folder}: ${failures.length} of ${files.length}`, ...texts].join("\n\n"))
+  return files
 }
 
 function checkOptions<S extends object, Own extends object>(options: AssertTracesOptions<S, Own>): void {
@@ -113,40 +123,47 @@ function listTraceFiles(folder: string): readonly string[] {
 }
 
 function checkTrace(
-  read: Trace,
+  candidates: Candidates,
+  how: ReplayOptions,
   options: Pick<AssertTracesOptions, "expect" | "skipImpossibleSteps"> & { readonly model?: object },
-): string | undefined {
-  const possible = takeEnabledSteps(read.model, read.data.steps) as readonly TraceStep[]
-  const steps = options.skipImpossibleSteps && possible.length > 0 ? possible : read.data.steps
-  // With overrides or replaced rules, `judgeTrace` would skip impossible steps unasked.
-  const { base = read.system, properties = [] } = read.system.extension ?? {}
+): FileFailure | undefined {
+  const [{ trace: read }] = candidates
   const config = options.model && originOf(options.model)?.config
   // The properties are those of the given settings.
   if (config !== undefined && !sameData(config, read.config))
-    return `it has the settings ${JSON.stringify(read.config)}, but the model has ${JSON.stringify(config)}. Keep the traces of each size in a folder of their own`
-  const trace = { ...read, system: base, data: { ...read.data, steps: [...steps] }, overrides: [] }
-  const judgement = judgeTrace(trace)
-  if (judgement.kind === "refused") {
-    const { index, step, why } = judgement.refusal
-    const advice =
-      possible.length === 0
-        ? "None of its steps is possible"
-        : "If your fix rules that step out, pass skipImpossibleSteps: true"
-    return `the trace no longer runs: step ${index + 1}, ${step.action}: ${why}. ${advice}`
+    return notRun(
+      `it has the settings ${JSON.stringify(read.config)}, but the model has ${JSON.stringify(config)}. Keep the traces of each size in a folder of their own`,
+    )
+  // With overrides or replaced rules, a replay skips impossible steps unasked.
+  const { base = read.system } = read.system.extension ?? {}
+  const strictly = judgeTrace({ ...read, system: base, overrides: [] })
+  const isAnyPossible = takeEnabledSteps(read.model, read.data.steps).length > 0
+  if (strictly.kind === "refused" && !(options.skipImpossibleSteps && isAnyPossible)) {
+    const { index, step, why } = strictly.refusal
+    const advice = isAnyPossible
+      ? "If your fix rules that step out, pass skipImpossibleSteps: true"
+      : "None of its steps is possible"
+    return notRun(`the trace no longer runs: step ${index + 1}, ${step.action}: ${why}. ${advice}`)
   }
-  if (judgement.kind === "unreached") return `the goal ${trace.property.name} is no longer reached`
-  if (options.expect === "violated")
-    return judgement.kind === "fixed" ? `${trace.property.name} is no longer violated` : undefined
-  if (judgement.kind === "violated") return formatViolation(trace, judgement)
-  for (const property of properties) {
-    const other = judgeTrace({ ...trace, property })
-    if (other.kind === "violated") return formatViolation({ ...trace, property }, other)
+  const replay = judgeReplay(options.skipImpossibleSteps ? withPossibleSteps(candidates) : candidates, how)
+  const { trace, report } = replay
+  if (report.verdict === "unreached") return notRun(`the goal ${trace.property.name} is no longer reached`)
+  if (options.expect === "violated" && markOf(report.verdict) !== "?") {
+    const isViolated = [...report.violations, ...report.tolerated].some(
+      ({ property }) => property === read.property.name,
+    )
+    return isViolated || report.outcome === "reached"
+      ? undefined
+      : unmet("expect", `${read.property.name} is no longer violated`)
   }
-  return undefined
+  if (markOf(report.verdict) === "✓") return undefined
+  const violation = report.violations.find((one) => one.violation !== undefined)?.violation
+  return describeFailure(replay, violation && storyText(trace.model, violation))
 }
 
-function formatViolation({ model, property, data }: Trace, found: Extract<Judgement, { kind: "violated" }>): string {
-  const steps = data.steps.slice(0, found.step)
-  const violation = { ...found, property: property.name, steps, length: steps.length, shortest: null }
-  return `Property ${property.name} is violated: ${property.says}\n${storyText(model, violation)}`
-}
+/** The other steps are then the trace, so they need not exercise what the skipped ones did. */
+const withPossibleSteps = (candidates: Candidates): Candidates =>
+  candidates.map(({ trace, ...rest }) => {
+    const steps = [...takeEnabledSteps(trace.model, trace.data.steps)] as TraceStep[]
+    return { ...rest, trace: { ...trace, data: { ...trace.data, steps } } }
+  }) as unknown as Candidates

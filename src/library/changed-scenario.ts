@@ -8,6 +8,7 @@ import { checkProperties } from "../engine/check-model.ts"
 import { sameData } from "../engine/data.ts"
 import type { Property } from "../engine/index.ts"
 import { keepValues } from "../formats/spec/chosen.ts"
+import { extendSystem } from "../formats/spec/extension.ts"
 import { listGuaranteedProperties } from "../formats/spec/known-bugs.ts"
 import { originOf } from "../formats/spec/model-origin.ts"
 import { startsFromAll } from "../formats/spec/property-names.ts"
@@ -32,7 +33,8 @@ export function applyChanges(caller: string, given: Scenario, added: readonly Pr
   const config = isAsRead ? given.config : checkDocument(document, given.system.config, { at: ["config"] })
   const chosen = keepValues(given.chosen, (value) => containsValue(config, value))
   const scenario = withModel(caller, withProperties(caller, { ...given, config, run, chosen }, added))
-  return withConfig(scenario, config)
+  const isGuessed = isAsRead && scenario.system.model === given.system.model
+  return { ...withConfig(scenario, config), ...(isGuessed && { guess: given.guess }) }
 }
 
 /** The properties of a scenario that its system does not have. */
@@ -80,9 +82,9 @@ function checkKeys(caller: string, scenario: Scenario): void {
  * also rewrites `propertyNames`, by which a search selects the properties of each cluster, to match the user's list.
  * `unpromised` and `conditional` are further lists of built-in properties, so a replaced one leaves those too.
  */
-function withProperties(caller: string, scenario: Scenario, added: readonly Property<object>[]): Scenario {
+function withProperties(caller: string, scenario: Scenario, ofOptions: readonly Property<object>[]): Scenario {
   const { system: base, config, asRead = scenario } = scenario
-  const own = [...foreignProperties(scenario), ...added]
+  const own = [...foreignProperties(scenario), ...ofOptions]
   const isShadowed = ({ name }: Property<object>): boolean => own.some((one) => one.name === name)
   const builtIn = propertiesByName(base, config)
   const shadowed = builtIn.find(isShadowed)
@@ -91,11 +93,12 @@ function withProperties(caller: string, scenario: Scenario, added: readonly Prop
       "USAGE",
       `${caller}: the built-in property ${shadowed.name} is made anew for each cluster. Select it with defineScenario({ properties: ["${shadowed.name}"] }), or rename yours`,
     )
-  const { extension } = base
-  // The extension must list the user's properties, because a control run with the original rules reads them there.
+  const added = own.filter(({ name }) => builtIn.every((one) => one.name !== name))
+  const { extension } = base.extension ? base : extendSystem(base, { properties: added })
+  // The extension must list the user's properties, because the verdict and a control run with the original rules read them there.
   const usersProperties = [
-    ...(extension?.properties.filter((one) => scenario.properties.includes(one)) ?? []),
-    ...own.filter(({ name }) => builtIn.every((one) => one.name !== name)),
+    ...(base.extension?.properties.filter((one) => scenario.properties.includes(one)) ?? []),
+    ...added,
   ]
   const system: System = {
     ...base,

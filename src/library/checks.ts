@@ -1,42 +1,44 @@
 import type fc from "fast-check"
 import { checkProperties } from "../engine/check-model.ts"
 import type {
+  Report as EngineReport,
   ExhaustiveOptions,
   ExhaustiveReport,
   ExploreOptions,
   Model,
   Property,
   RandomReport,
-  Report,
   Run,
   RunOptions,
   Sometimes,
   Step,
+  Violation,
 } from "../engine/index.ts"
 import * as engine from "../engine/index.ts"
 import { parentNameOf } from "../engine/named-properties.ts"
 import { checkChoicesOf } from "../engine/sampling/choice-identity.ts"
 import { customOrigin, originOf } from "../formats/spec/model-origin.ts"
 import { storyText } from "../formats/trace/story-text.ts"
-import {
-  type Doubt,
-  decideVerdict,
-  doubtUnexercised,
-  exerciseAdvice,
-  findIdleSettings,
-  findUnexercised,
-} from "../search/doubts.ts"
+import { assertPass } from "../report/assert.ts"
+import { decide } from "../report/decide.ts"
+import type { Finding, Report, ReportedDoubt } from "../report/report.ts"
+import { formatHeadline } from "../report/text.ts"
+import { type Doubt, doubtUnexercised, exerciseAdvice, findIdleSettings, findUnexercised } from "../search/doubts.ts"
 import { formatBuild } from "../support/build-id.ts"
 import { QuorateError } from "../support/errors.ts"
 import { checkOptionNames } from "../support/known-options.ts"
 import { formatSuggestion } from "../support/nearest.ts"
 import { formatCount } from "../support/text.ts"
+import { type CheckOptions, readCheckOptions } from "./check-options.ts"
 import { selectNamed } from "./named-properties.ts"
 import { assertModelOptions, exhaustiveOptions, exploreOptions } from "./option-names.ts"
 import { warnOfOtherFastCheck } from "./other-fast-check.ts"
-import { createRunTrace, saveFailure, type TraceDirOption } from "./traces.ts"
-import { assertTrusted } from "./trust.ts"
+import { createRunTrace, saveFailure, traceOf } from "./traces.ts"
+import { assertTrusted, toReported } from "./trust.ts"
 import type { TypedModel, WithSteps } from "./types.ts"
+
+/** The report of an engine, with the fields that every check has. */
+type Decided<R extends EngineReport> = Omit<R, "violations"> & Report<Violation & Finding, Doubt & ReportedDoubt>
 
 /**
  * Checks a model with random runs, and shrinks the first violation. The same model, properties and options always give the same
@@ -46,18 +48,18 @@ import type { TypedModel, WithSteps } from "./types.ts"
 export function explore<S extends object, T extends Step = Step>(
   model: TypedModel<S, T>,
   properties: readonly Property<S>[],
-  options: ExploreOptions = {},
-): WithSteps<Doubted<RandomReport>, T> {
-  checkOptionNames("explore", options, exploreOptions)
+  given: ExploreOptions & CheckOptions = {},
+): WithSteps<Decided<RandomReport>, T> {
+  const { strict: _, traceDir, ...options } = readCheckOptions("explore", given, exploreOptions)
   checkProperties(properties)
   // The runs are split among threads (`crew`) or shards, so this thread cannot tell what all of them have exercised.
   const isShared = options.crew ?? options.shard ?? options.tallies
   const named = isShared ? [] : selectNamed(model, properties).map(({ name }) => name)
   const report = engine.explore(model, engine.demandSituations(properties, named), options)
   const unexercised = findUnexercised(properties, report.properties, report.verdict === "passed" ? named : [])
-  const judged = isShared ? report : applyDoubts(report, [...unexercised, ...findModelDoubts(model)])
+  const doubts = isShared ? [] : [...unexercised, ...findModelDoubts(model)]
   engine.compareSampleOfRuns(model, properties, report)
-  return judged as WithSteps<Doubted<RandomReport>, T>
+  return decideModel(model, properties, report, doubts, traceDir) as WithSteps<Decided<RandomReport>, T>
 }
 
 /**
@@ -68,18 +70,50 @@ export function explore<S extends object, T extends Step = Step>(
 export function exhaustive<S extends object, T extends Step = Step>(
   model: TypedModel<S, T>,
   properties: readonly Property<S>[],
-  options: ExhaustiveOptions = {},
-): WithSteps<Doubted<ExhaustiveReport>, T> {
-  const { sample = true } = checkOptionNames("exhaustive", options, exhaustiveOptions)
-  const report = engine.exhaustive(model, properties, { ...options, sample })
+  given: ExhaustiveOptions & Pick<CheckOptions, "strict" | "traceDir"> = {},
+): WithSteps<Decided<ExhaustiveReport>, T> {
+  const names = { ...exhaustiveOptions, strict: true, traceDir: true } as const
+  const { strict: _, traceDir, ...options } = readCheckOptions("exhaustive", given, names)
+  const report = engine.exhaustive(model, properties, { sample: true, ...options })
   const named = report.verdict === "holds" || report.verdict === "holds-to-bound" ? selectNamed(model, properties) : []
   const unexercised = new engine.SituationWatch(named).search(model, options).listUnexercised()
-  const doubts = doubtUnexercised(named, unexercised, exerciseAdvice.states)
-  return applyDoubts(report, [...doubts, ...(options.crew ? [] : findModelDoubts(model))]) as WithSteps<
-    Doubted<ExhaustiveReport>,
-    T
-  >
+  const doubts = [
+    ...doubtUnexercised(named, unexercised, exerciseAdvice.states),
+    ...(options.crew ? [] : findModelDoubts(model)),
+  ]
+  return decideModel(model, properties, report, doubts, traceDir) as WithSteps<Decided<ExhaustiveReport>, T>
 }
+
+/** A bare model has no known bugs and no allowed losses, so every violation counts, whether or not the check is strict. */
+function decideModel<S extends object, R extends EngineReport>(
+  model: Model<S>,
+  properties: readonly Property<S>[],
+  report: R,
+  doubts: readonly Doubt[],
+  traceDir: string | undefined,
+): Decided<R> {
+  const { verdict, violation } = report
+  const violations = report.engine === "exhaustive" ? report.violations : violation ? [violation] : []
+  const findings = violations.map((one) => toFinding(properties, one))
+  const notes = violation ? saveFailure(traceDir, () => traceOf(toOrigin(model, properties), report, violation)) : []
+  const otherwise = verdict === "violated" ? undefined : verdict
+  return {
+    ...report,
+    ...decide({ faults: "search", findings, doubts: violation ? [] : toReported(doubts), notes, otherwise }),
+  }
+}
+
+const toFinding = <S>(properties: readonly Property<S>[], violation: Violation): Violation & Finding => ({
+  ...violation,
+  says: properties.find(({ name }) => name === violation.property)?.says ?? "",
+  cause: { kind: "within-guarantee" },
+})
+
+const toOrigin = <S extends object>(model: Model<S>, properties: readonly Property<S>[]) => ({
+  ...(originOf(model) ?? customOrigin(model)),
+  model,
+  properties,
+})
 
 /** Runs a further thread of `exhaustive` until the search ends. If this thread fails, the first one throws its error. */
 export const joinSearch: typeof engine.joinSearch = (model, properties, options, memory, thread) =>
@@ -93,39 +127,54 @@ export const joinSearch: typeof engine.joinSearch = (model, properties, options,
 
 /**
  * Checks a model with random runs inside a test. On a violation, it throws with the timeline of the shrunk counterexample and the
- * parameters that reproduce it. It also throws if nothing was checked; use `explore` for goals. Accepts fast-check's parameters.
+ * parameters that reproduce it. It also throws if nothing was checked, or if no run reached a goal. Accepts fast-check's parameters.
  * `numRuns` is 1,000 by default.
  * @example test("the invariant holds", () => assertModel(model, [invariant], { numRuns: 500, traceDir: "traces" }))
  */
 export function assertModel<S extends object>(
   model: Model<S>,
   properties: readonly Property<S>[],
-  options: fc.Parameters<[Run]> & RunOptions & TraceDirOption = {},
+  options: fc.Parameters<[Run]> & RunOptions & CheckOptions = {},
 ): void {
-  const { traceDir, ...parameters } = checkOptionNames("assertModel", options, assertModelOptions)
+  const { strict: _, traceDir, runs, ...rest } = readCheckOptions("assertModel", options, assertModelOptions)
+  const parameters = { ...rest, ...(runs !== undefined && { numRuns: runs }) }
   if (traceDir !== undefined && parameters.reporter !== undefined)
     throw new QuorateError("USAGE", "assertModel: traceDir has no effect with your own reporter. Remove one of them")
   warnOfOtherFastCheck()
-  const origin = { ...(originOf(model) ?? customOrigin(model)), model, properties }
+  const origin = toOrigin(model, properties)
   checkProperties(properties)
   if (properties.every(({ kind }) => kind === "sometimes")) assertTrusted("assertModel", [{ kind: "noProperty" }])
   const { watched, listDoubts } = watchProperties(properties, selectNamed(model, properties))
-  const counts = engine.assertModel(model, watched, parameters, (violation, seed, again) => {
+  const findings: Finding[] = []
+  function describe(violation: Violation, seed: number, again: string): readonly string[] {
     checkChoicesOf(model, violation)
+    findings.push(toFinding(properties, violation))
     return [
       `After ${formatCount(violation.steps.length, "step")}:`,
       storyText(model, violation),
       ...saveFailure(traceDir, () => createRunTrace(origin, violation, seed)),
       `${again} (${formatBuild()})`,
     ]
-  })
+  }
+  const counts = withReport(findings, () => engine.assertModel(model, watched, parameters, describe))
   // With a reporter, a run may have failed without an error.
   if (parameters.reporter !== undefined) return
   assertTrusted("assertModel", [...listDoubts(), ...findModelDoubts(model)])
   engine.compareSampleOfRuns(model, properties, counts)
 }
 
-/** Copies of some properties that note whether they were evaluated, and the `named` ones whether they were exercised. Only some runs check liveness. */
+/** Gives the error of the engine the headline and the report of every assertion, if it is about one of the `findings`. */
+function withReport<T>(findings: readonly Finding[], work: () => T): T {
+  try {
+    return work()
+  } catch (error) {
+    const report = decide({ faults: "search", findings })
+    assertPass(report, () => `${formatHeadline(report, `${findings[0]?.property}`)}\n${(error as Error).message}`)
+    throw error
+  }
+}
+
+/** Copies of some properties that note whether they were evaluated, goals whether they were reached, and the `named` ones whether they were exercised. Only some runs check liveness. */
 function watchProperties<S extends object>(
   properties: readonly Property<S>[],
   named: readonly Property<S>[],
@@ -140,13 +189,20 @@ function watchProperties<S extends object>(
   // A goal of the list can be the situation of another property too.
   const isSituation = ({ name }: Property<S>): boolean => named.some((one) => one.exercisedBy?.name === name)
   const watched = properties.map(observe).map((one): Property<S> => {
-    if (one.kind === "sometimes" && isSituation(one)) return situations.observe(one)
+    if (one.kind === "sometimes") {
+      const goal = isSituation(one) ? situations.observe(one) : one
+      return { ...goal, reached: (...step) => goal.reached(...step) && seen.add(one.name).size > 0 }
+    }
     if (one.kind !== "afterHealing") return one
     return { ...one, broken: (settled: S) => seen.add(one.name) && one.broken(settled) }
   })
   function listDoubts(): readonly Doubt[] {
     const unread = properties.filter(({ kind, name }) => kind === "afterHealing" && !seen.has(name))
+    const unreached = properties.filter(
+      (one) => one.kind === "sometimes" && !engine.isNotice(one) && !seen.has(one.name),
+    )
     return [
+      ...unreached.map(({ name }): Doubt => ({ kind: "unreachedGoal", name })),
       ...unread.map(({ name }): Doubt => ({ kind: "unreadProperty", name })),
       ...doubtUnexercised(named, situations.listUnexercised(), exerciseAdvice.runs),
     ]
@@ -164,14 +220,6 @@ export function findModelDoubts(model: object): readonly Doubt[] {
     ...(origin === undefined ? [] : findIdleSettings(origin.system, origin.config)),
   ]
 }
-
-/** A report without a violation is `undecided` if it has doubts. */
-type Doubted<R> = R & { readonly doubts?: readonly Doubt[] }
-
-const applyDoubts = <R extends Report>(report: R, doubts: readonly Doubt[]): R =>
-  doubts.length === 0 || report.verdict === "violated"
-    ? report
-    : { ...report, verdict: decideVerdict(report.verdict, doubts), doubts }
 
 /**
  * Selects properties by name, as `--property` does. The name of a parent property selects all its parts.

@@ -1,4 +1,3 @@
-import type * as z from "zod"
 import type { Extended } from "../engine/extend-model.ts"
 import type { Action, Property } from "../engine/index.ts"
 import { keepValues } from "../formats/spec/chosen.ts"
@@ -9,27 +8,29 @@ import { OverrideError } from "../formats/spec/override-error.ts"
 import type { Override } from "../formats/spec/overrides.ts"
 import { withValue } from "../formats/spec/profiled-config.ts"
 import { buildScenario, type RunSettings, type Scenario } from "../formats/spec/scenario.ts"
-import type { scenarioSchema } from "../formats/spec/scenario-schema.ts"
-import type { SystemExtension } from "../formats/spec/system.ts"
 import { toOverrides } from "../formats/spec/variations.ts"
 import { isBundledScenario } from "../formats/spec/written-values.ts"
+import { withBrokerIds } from "../incidents/plan/cluster.ts"
+import { planLeader } from "../incidents/plan/plan.ts"
+import type { FirstLeader } from "../incidents/read/incident-file.ts"
 import type { ExtendedRules, Rules } from "../model/rules.ts"
 import { isRecord } from "../support/collections.ts"
 import { QuorateError } from "../support/errors.ts"
-import { checkOptionNames } from "../support/known-options.ts"
 import { packageRoot } from "../support/package-root.ts"
 import { type DataPath, formatPath } from "../support/problem.ts"
 import { partAt } from "../support/validate.ts"
 import { createDocument, readDocument } from "../support/yaml/document.ts"
+import { type AnyDefinition, checkKeys, extendsScenario, type FileKeys, readCluster } from "./definition.ts"
 import type { BundledScenarios } from "./generated/scenarios.ts"
 import { systems } from "./models.ts"
-import type { ConfigOf, ModelName, StateOf, StepOf, TypedScenario } from "./types.ts"
-
-type DeepReadonly<T> = T extends object ? { readonly [Key in keyof T]: DeepReadonly<T[Key]> } : T
-type FileKeys = DeepReadonly<Partial<z.input<typeof scenarioSchema>>>
+import type { ConfigOf, ModelName, NamedModel, StateOf, StepOf, TypedScenario } from "./types.ts"
 
 /** The keys of a scenario file, with your own properties and rules. */
 export interface ScenarioDefinition<Name extends ModelName> extends Omit<FileKeys, "model" | "config" | "properties"> {
+  /** The files or folders of a real cluster, as `survive` takes them. `config` overrides them. */
+  readonly cluster?: string | readonly string[]
+  /** The broker or server that leads at the start, or a broker for each topic. */
+  readonly leader?: FirstLeader
   /** What differs from the model's defaults. With `extends`, each value is applied as `--set` applies it. */
   readonly config?: ConfigOf<Name>
   /** Your own properties, and the names of built-in ones. Without a name, the usual ones are checked too; "none" omits them. */
@@ -46,20 +47,18 @@ export interface ExtendedScenarioDefinition<Name extends ModelName, Own>
   readonly rules?: ExtendedRules<Own>
 }
 
-interface AnyDefinition extends Omit<FileKeys, "config" | "properties">, Pick<SystemExtension, "state" | "actions"> {
-  readonly extends?: string
-  readonly config?: unknown
-  readonly properties?: "all" | readonly (string | Property<never>)[]
-  readonly rules?: Rules
-}
-
-/** A bundled scenario tells its model. A file of your own needs `model` beside it. */
+/** A bundled scenario and a cluster's files tell their model. A scenario file of your own needs `model` beside it. */
 type ScenarioSource<Name, Base> =
   | { readonly model: Name; readonly extends?: string }
   | { readonly model?: undefined; readonly extends: Base }
+  | { readonly model?: undefined; readonly cluster: string | readonly string[] }
 
-type ModelOf<Name extends ModelName, Base extends keyof BundledScenarios> = [Name] extends [never]
-  ? BundledScenarios[Base]
+type BaseName = keyof BundledScenarios | "recommended"
+
+type ModelOf<Name extends ModelName, Base extends BaseName> = [Name] extends [never]
+  ? [Base] extends [never]
+    ? "kraft" | "cluster"
+    : (BundledScenarios & { readonly recommended: "kraft" })[Base]
   : Name
 
 type DefinitionOf<Name extends ModelName, Own> = [Own] extends [never]
@@ -71,46 +70,30 @@ type ScenarioOf<Name extends ModelName, Own> = [Own] extends [never]
   ? TypedScenario<StateOf<Name>, StepOf<Name>>
   : TypedScenario<Extended<StateOf<Name>, Own>>
 
-const caller = "defineScenario"
-
 /**
- * Builds a scenario in code, from scratch (`model`) or from another scenario (`extends`).
+ * Builds a scenario in code, from scratch (`model`), from safe settings or another scenario (`extends`), or from the files of a
+ * real cluster (`cluster`).
  *
  * @example
- * const scenario = defineScenario({ model: "kraft", config: { kafka: { "min.insync.replicas": 2 } }, properties: [mine] })
+ * const scenario = defineScenario({ extends: "recommended", config: { kafka: { brokers: 4 } }, properties: [mine] })
  */
 export function defineScenario<
   Name extends ModelName = never,
-  Base extends keyof BundledScenarios = never,
+  Base extends BaseName = never,
   Own extends object = never,
 >(
   definition: ScenarioSource<Name, Base> & { readonly state?: Own } & NoInfer<DefinitionOf<ModelOf<Name, Base>, Own>>,
-): ScenarioOf<ModelOf<Name, Base>, Own>
+): ScenarioOf<ModelOf<Name, Base>, Own> & { readonly model: NamedModel<ModelOf<Name, Base>> }
 export function defineScenario(definition: object): unknown {
-  const {
-    extends: base,
-    properties = [],
-    rules,
-    state,
-    actions,
-    ...keys
-  } = checkOptionNames<AnyDefinition>(caller, definition, {
-    model: true,
-    extends: true,
-    about: true,
-    config: true,
-    otherBudgets: true,
-    vary: true,
-    tracesMaySet: true,
-    knownDefects: true,
-    allowedLosses: true,
-    properties: true,
-    rules: true,
-    state: true,
-    actions: true,
-    report: true,
-    run: true,
-  })
+  return buildDefinition("defineScenario", definition)
+}
+
+/** By the configuration of a scenario: the definition that it was built from. A copy of the scenario keeps that configuration. */
+export const definitions = new WeakMap<object, AnyDefinition>()
+
+export function buildDefinition(caller: string, given: unknown): Scenario {
+  const { data: definition, source } = readCluster(caller, checkKeys(caller, given))
+  const { properties = [], rules, state, actions, leader, ...keys } = definition
   const listed = [properties].flat()
   const names = listed.filter((one) => typeof one === "string")
   const extended = extendSystems(systems, {
@@ -119,16 +102,33 @@ export function defineScenario(definition: object): unknown {
     state,
     actions,
   })
-  const written = names.length === 0 ? keys : { ...keys, properties: names.filter((name) => name !== "none") }
-  const scenario =
-    base === undefined
-      ? buildScenario(createDocument({ about: "A scenario in code", ...written }, caller), extended)
-      : extendScenario(base, written, extended)
-  checkRunSettings(keys.run ?? {}, scenario)
+  const named = names.length === 0 ? keys : { ...keys, properties: names.filter((name) => name !== "none") }
+  const system = isRecord(keys.config) && systems.find(({ name }) => name === keys.model && isKafkaModel(name))
+  const asGiven = createDocument(definition, caller)
+  const written = system
+    ? { ...named, config: withBrokerIds(asGiven, system, keys.config as Record<string, unknown>) }
+    : named
+  const document = { ...createDocument({ about: "A scenario in code", ...written }, caller), source }
+  const build = (more: readonly Override[]): Scenario =>
+    extendsScenario(keys) ? extendScenario(caller, written, extended, more) : buildScenario(document, extended, more)
+  const first = build([])
+  const isChosen = (path: DataPath): boolean => partAt(keys.config, path) !== undefined
+  const ofLeader = planLeader({ leader, document: asGiven }, { config: first.config, isChosen })
+  const scenario = ofLeader.length === 0 ? first : build(ofLeader)
+  checkRunSettings(caller, keys.run ?? {}, scenario)
+  definitions.set(scenario.config as object, definition)
   return scenario
 }
 
-function extendScenario(name: string, { config = {}, ...keys }: AnyDefinition, extended: typeof systems): Scenario {
+const isKafkaModel = (name: string): boolean => name === "kraft" || name === "cluster"
+
+function extendScenario(
+  caller: string,
+  { extends: name = "", config = {}, ...keys }: AnyDefinition,
+  extended: typeof systems,
+  more: readonly Override[],
+): Scenario {
+  const badDefinition = (message: string): QuorateError => new QuorateError("BAD_SPEC", `${caller}: ${message}`)
   const { path } = findScenario(name)
   const base = readDocument(path).data as FileKeys
   if (keys.model !== undefined && keys.model !== base.model)
@@ -140,7 +140,7 @@ function extendScenario(name: string, { config = {}, ...keys }: AnyDefinition, e
   const defaults = extended.find((system) => system.name === base.model)?.config.parse({}) as object
   const overrides = flattenToOverrides(config, { ...defaults, ...base.config }, [])
   try {
-    const scenario = buildScenario(createDocument(data, caller), extended, overrides)
+    const scenario = buildScenario(createDocument(data, caller), extended, [...overrides, ...more])
     // The keys of an object have no order, so none may undo another.
     const [replaced] = normaliseOverrides(scenario.system, scenario.config, overrides).replaced
     if (replaced !== undefined) throw badDefinition(`config.${describeContradiction(replaced)}`)
@@ -160,11 +160,10 @@ function flattenToOverrides(value: unknown, base: object, path: DataPath): reado
   return toOverrides({ [formatPath(path)]: value })
 }
 
-function checkRunSettings(given: RunSettings, { run: { engine = "random" } }: Scenario): void {
+function checkRunSettings(caller: string, given: RunSettings, { run: { engine = "random" } }: Scenario): void {
   const ofOtherEngine: readonly (keyof RunSettings)[] =
     engine === "random" ? ["maxStates"] : ["runs", "seed", "strategy"]
   const unused = ofOtherEngine.find((key) => given[key] !== undefined)
-  if (unused !== undefined) throw badDefinition(`run.${unused} has no effect with run.engine: ${engine}`)
+  if (unused !== undefined)
+    throw new QuorateError("BAD_SPEC", `${caller}: run.${unused} has no effect with run.engine: ${engine}`)
 }
-
-const badDefinition = (message: string): QuorateError => new QuorateError("BAD_SPEC", `${caller}: ${message}`)

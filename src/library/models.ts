@@ -6,6 +6,7 @@
 import { createLossJudge } from "../../properties/kafka/durability.ts"
 import { createConditionalProperties } from "../../properties/kafka/expectations.ts"
 import { kafkaProperties as plainKafkaProperties } from "../../properties/kafka/index.ts"
+import { createLossProperties } from "../../properties/kafka/weak-settings.ts"
 import { kraftClusterProperties as plainKraftProperties } from "../../properties/kraft/index.ts"
 import { systems as plainSystems } from "../../properties/systems.ts"
 import { transactionsOnReplicas } from "../../properties/transactions/on-replicas.ts"
@@ -16,20 +17,19 @@ import { withOrigin } from "../formats/spec/model-origin.ts"
 import { plainConfig } from "../formats/spec/plain-config.ts"
 import { profiledConfig } from "../formats/spec/profiled-config.ts"
 import type { System } from "../formats/spec/system.ts"
-import { type WithOlderFields, withOlderFields } from "../model/broker/client/older-fields.ts"
 import type { AdminRequest, Answered } from "../model/broker/requests.ts"
 import {
   administer as administerKraft,
+  type KraftCluster,
   type KraftClusterConfig,
   kraftTransactions,
-  type KraftCluster as PlainKraft,
   kraftClusterConfig as plainKraft,
   kraftCluster as plainKraftModel,
 } from "../model/kraft/index.ts"
 import {
   administer,
   type ClusterConfig,
-  type ClusterState as PlainState,
+  type ClusterState,
   clusterConfig as plainCluster,
   cluster as plainModel,
 } from "../model/zk-mode/index.ts"
@@ -43,22 +43,21 @@ import { QuorateError } from "../support/errors.ts"
 import { checkOptionNames } from "../support/known-options.ts"
 import type { ExtensionOptions } from "./types.ts"
 
-export type ClusterState = WithOlderFields<PlainState>
-export type KraftCluster = WithOlderFields<PlainKraft>
+export type { ClusterState, KraftCluster }
 
 /**
  * Builds the model of Kafka with ZooKeeper.
  * @example explore(cluster(clusterConfig.parse({})), kafkaProperties)
  */
 export const cluster = (config: ClusterConfig): Model<ClusterState> =>
-  buildModel("cluster", config, () => withOlderFields(plainModel(config), config.kafka.produceRequests))
+  buildModel("cluster", config, () => plainModel(config))
 
 /**
  * Builds the model of Kafka with KRaft.
  * @example kraftCluster(kraftClusterConfig.parse({ kafka: { profile: "kafka-4.0" } }))
  */
 export const kraftCluster = (config: KraftClusterConfig): Model<KraftCluster> =>
-  buildModel("kraft", config, () => withOlderFields(plainKraftModel(config), config.kafka.produceRequests))
+  buildModel("kraft", config, () => plainKraftModel(config))
 
 /**
  * Builds the model of a ZooKeeper ensemble and its clients. By default the ensemble is stable, and no client is connected yet.
@@ -130,8 +129,10 @@ export const kraftClusterProperties = (config: KraftClusterConfig): readonly Pro
   ])
 
 /** Conditional properties of a KRaft cluster, which Kafka guarantees only with certain settings or faults. */
-export const kraftClusterPropertiesOnRequest = (config: KraftClusterConfig): readonly Property<KraftCluster>[] =>
-  createConditionalProperties(config, plainKraftModel)
+export const kraftClusterPropertiesOnRequest = (config: KraftClusterConfig): readonly Property<KraftCluster>[] => [
+  ...createConditionalProperties(config, plainKraftModel),
+  ...createLossProperties(config),
+]
 
 /** Configuration of the model `zookeeper`. `zookeeper.profile` selects the release whose behaviour is the default. */
 export const zooKeeperConfig: typeof plainZooKeeper = profiledConfig(plainZooKeeper, plainSystems)

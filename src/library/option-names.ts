@@ -6,7 +6,7 @@ import type fc from "fast-check"
 import type { ExhaustiveOptions, ExploreOptions, RunOptions } from "../engine/index.ts"
 import type { SearchOptions } from "../search/plan.ts"
 import type { OptionNames } from "../support/known-options.ts"
-import type { TraceDirOption } from "./traces.ts"
+import { type CheckOptions, commonOptions } from "./check-options.ts"
 
 export const runOptions: OptionNames<RunOptions> = {
   depth: true,
@@ -17,10 +17,9 @@ export const runOptions: OptionNames<RunOptions> = {
   certifyStatesMax: true,
 }
 
-export const exploreOptions: OptionNames<ExploreOptions> = {
+export const exploreOptions: OptionNames<ExploreOptions & CheckOptions> = {
+  ...commonOptions,
   ...runOptions,
-  runs: true,
-  seed: true,
   path: true,
   statesSeenMax: true,
   extraRuns: true,
@@ -48,9 +47,8 @@ export const exhaustiveOptions: OptionNames<ExhaustiveOptions> = {
   onProgress: true,
 }
 
-export const searchOptions: OptionNames<SearchOptions> = {
-  runs: true,
-  seed: true,
+export const searchOptions: OptionNames<SearchOptions & CheckOptions> = {
+  ...commonOptions,
   depth: true,
   properties: true,
   isEndless: true,
@@ -58,11 +56,9 @@ export const searchOptions: OptionNames<SearchOptions> = {
   onProgress: true,
 }
 
-export const assertModelOptions: OptionNames<fc.Parameters & RunOptions & TraceDirOption> = {
+export const assertModelOptions: OptionNames<fc.Parameters & RunOptions & CheckOptions> = {
+  ...commonOptions,
   ...runOptions,
-  numRuns: true,
-  traceDir: true,
-  seed: true,
   randomType: true,
   maxSkipsPerRun: true,
   timeout: true,

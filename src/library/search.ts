@@ -1,26 +1,34 @@
 import { check } from "../commands/check/check.ts"
-import type { CheckResult } from "../commands/check/outcome.ts"
+import type { CheckFinding } from "../commands/check/check-finding.ts"
+import { type CheckResult, toReport } from "../commands/check/outcome.ts"
 import type { Property, Step } from "../engine/index.ts"
 import { type AnyArbitrary, isArbitrary } from "../engine/random/portable-arbitrary.ts"
 import type { RunSettings, Scenario } from "../formats/spec/scenario.ts"
 import { storyText } from "../formats/trace/story-text.ts"
-import { describeShortfall } from "../search/changed-rules.ts"
-import { type Doubt, decideVerdict, formatShare } from "../search/doubts.ts"
+import { describeViolations } from "../incidents/findings/text.ts"
+import { runWeakScripts } from "../incidents/weak-settings.ts"
+import { assertPass } from "../report/assert.ts"
+import { markOf } from "../report/decide.ts"
+import type { Report } from "../report/report.ts"
+import { formatHeadline } from "../report/text.ts"
+import { formatShare } from "../search/doubts.ts"
 import type { SearchOptions } from "../search/plan.ts"
 import type { SearchReport } from "../search/report.ts"
 import { formatBuild } from "../support/build-id.ts"
 import { omitUndefined } from "../support/collections.ts"
 import { QuorateError } from "../support/errors.ts"
-import { checkOptionNames } from "../support/known-options.ts"
 import { formatCount } from "../support/text.ts"
 import { applyChanges, foreignProperties } from "./changed-scenario.ts"
+import { type CheckOptions, readCheckOptions } from "./check-options.ts"
+import type { AnyDefinition } from "./definition.ts"
 import { searchOptions } from "./option-names.ts"
-import { formatSetup, isSetup, sampleSetups, toScenario } from "./setup-scenario.ts"
-import { type ClusterFilesSetup, readClusterFiles } from "./simulation/cluster-files.ts"
+import { formatSetup, sampleSetups, toScenario } from "./setup-scenario.ts"
 import type { SimulatedModel } from "./simulation/events.ts"
-import { type SimulationSetup, sourceOf } from "./simulation/setup.ts"
-import { saveFailure, type TraceDirOption, traceOf } from "./traces.ts"
-import { assertTrusted } from "./trust.ts"
+import type { Setup } from "./simulation/read-setup.ts"
+import type { SimulationSetup } from "./simulation/setup.ts"
+import { withStrictness } from "./strictness.ts"
+import { saveFailure, traceOf } from "./traces.ts"
+import { describeUndecided, recommendation } from "./trust.ts"
 import type { StepOf, TypedScenario, WithSteps } from "./types.ts"
 
 /** A scenario from `defineScenario` or `readScenario`, possibly with replaced fields. */
@@ -29,36 +37,32 @@ type GivenScenario<S extends object, T extends Step> = Omit<TypedScenario<S, T>,
 
 /** The setup of a simulation, or an arbitrary of setups, as `clusterRuns` takes them. */
 type GivenSetups<Name extends SimulatedModel> =
-  | SimulationSetup<Name>
-  | ClusterFilesSetup<Name>
-  | AnyArbitrary<SimulationSetup<Name>>
+  | (Setup<Name> & Pick<AnyDefinition, "vary" | "otherBudgets" | "run">)
+  | AnyArbitrary<Setup<Name>>
 
-interface ScenarioOptions extends SearchOptions {
-  /** Another name for `runs`, as in fast-check and `assertRuns`. */
-  readonly numRuns?: number | undefined
+interface ScenarioOptions extends SearchOptions, CheckOptions {
   /** For an arbitrary of setups: how many distinct ones are searched, each with all `runs`. By default 3. */
   readonly setups?: number | undefined
 }
 
-const scenarioOptions = { ...searchOptions, numRuns: true, setups: true } as const
+const scenarioOptions = { ...searchOptions, setups: true } as const
 
 /** Each search takes seconds to minutes. */
 const usualSetups = 3
 
-type ScenarioReport = SearchReport & {
-  /** The replaced rules that never changed an outcome. The verdict is then `undecided`. */
-  readonly idleRules?: readonly string[]
-  /** All reasons why a search without a violation is `undecided`. Absent if there are none. */
-  readonly doubts?: readonly Doubt[]
-  /** The notes that `check` prints about the scenario, such as settings that have no effect, and how many runs exercised a named property. */
-  readonly notes?: readonly string[]
-  /** For an arbitrary: the setups that were searched. The other fields are about the one that has failed, or else about the last. */
-  readonly setups?: readonly (Pick<SearchReport, "verdict" | "runs"> & { readonly setup: SimulationSetup })[]
-}
+type ScenarioReport = SearchReport &
+  Report<CheckFinding> & {
+    /** The replaced rules that never changed an outcome. The verdict is then `undecided`. */
+    readonly idleRules?: readonly string[]
+    /** For an arbitrary: the setups that were searched. The other fields are about the one that has failed, or else about the last. */
+    readonly setups?: readonly (Pick<SearchReport, "verdict" | "runs"> & { readonly setup: SimulationSetup })[]
+  }
 
 interface Searched {
   readonly scenario: Scenario
   readonly report: ScenarioReport
+  /** Says where the counterexample is saved. */
+  readonly saved: readonly string[]
   /** Only if it is one of several. */
   readonly setup?: SimulationSetup
 }
@@ -71,7 +75,7 @@ interface Searched {
  * @example
  * const { verdict, counterexample } = search(defineScenario({ extends: "kraft" }), { runs: 200, seed: 1 })
  */
-export function search<Name extends SimulatedModel>(
+export function search<Name extends SimulatedModel = "kraft">(
   setups: GivenSetups<Name>,
   options?: ScenarioOptions,
 ): WithSteps<ScenarioReport, StepOf<Name>>
@@ -80,75 +84,68 @@ export function search<S extends object, T extends Step = Step>(
   options?: ScenarioOptions,
 ): WithSteps<ScenarioReport, T>
 export function search(given: object, options: ScenarioOptions = {}): ScenarioReport {
-  checkOptionNames("search", options, scenarioOptions)
-  return searchGiven("search", given, options, ({ report }) => report.verdict === "undecided").report
+  return searchGiven("search", given, options).report
 }
 
 /**
- * Runs `search` as a test assertion. Throws with the timeline of a violation that is not a known bug. It also throws if the search
- * is undecided, never used one of your properties or rules, or never exercised a property that you named. Only the goals that you gave to `defineScenario` must be reached.
+ * Runs `search` as a test assertion. It throws unless the verdict is a pass: with the timeline of a violation, or with the doubts of an
+ * undecided search. Only the goals that you have written or named must be reached.
  *
- * It also takes a setup of `simulate`, or an arbitrary of them. It then searches exactly that cluster, with the budgets, known bugs and
- * allowed losses of the model's general scenario.
+ * It also takes a setup, or an arbitrary of them. It then searches exactly that cluster, by default with the budgets of the model's
+ * general scenario.
  *
  * @example
  * test("our cluster keeps acknowledged records", () => {
  *   assertScenario(scenario, { runs: 200, traceDir: "traces" })
  * })
  */
-export function assertScenario<Name extends SimulatedModel>(
+export function assertScenario<Name extends SimulatedModel = "kraft">(
   setups: GivenSetups<Name>,
-  options?: ScenarioOptions & TraceDirOption,
+  options?: ScenarioOptions,
 ): ScenarioReport
 export function assertScenario<S extends object>(
   given: GivenScenario<S, Step>,
-  options?: ScenarioOptions & TraceDirOption,
+  options?: ScenarioOptions,
 ): ScenarioReport
-export function assertScenario(given: object, options: ScenarioOptions & TraceDirOption = {}): ScenarioReport {
-  checkOptionNames("assertScenario", options, { ...scenarioOptions, traceDir: true })
-  const isDoubtful = (one: Searched): boolean => listDoubts(one.scenario, one.report, options).length > 0
-  const { scenario, report, setup } = searchGiven("assertScenario", given, options, isDoubtful)
-  if (report.counterexample === undefined) {
-    assertTrusted(
-      setup ? `assertScenario of ${formatSetup(setup)}` : "assertScenario",
-      listDoubts(scenario, report, options),
-    )
-    return report
-  }
-  const { model, properties, settings, violation } = report.counterexample
-  const message = properties.find(({ name }) => name === violation.property)?.says
-  const lines = [
-    `Property ${violation.property} is violated: ${message}`,
+export function assertScenario(given: object, options: ScenarioOptions = {}): ScenarioReport {
+  const searched = searchGiven("assertScenario", given, options)
+  return assertPass(searched.report, () => describeFailure(searched))
+}
+
+function describeFailure({ scenario, report, setup, saved }: Searched): string {
+  const [first] = report.violations
+  if (first === undefined)
+    return describeUndecided(setup ? `assertScenario of ${formatSetup(setup)}` : "assertScenario", report)
+  const { model, properties = [], settings = [], violation } = first.counterexample ?? {}
+  const hasKafkaDefaults = first.cause.kind === "weak-setting" && !scenario.source && scenario.assumed?.length
+  return [
+    formatHeadline(report, first.says),
+    `Property ${first.property} is violated: ${properties.find(({ name }) => name === first.property)?.says}`,
     ...(setup === undefined ? [] : [`In the setup ${formatSetup(setup)}`]),
     ...(settings.length === 0 ? [] : [`With these settings: ${settings.join(" ")}`]),
-    storyText(model, violation),
-    ...saveFailure(options.traceDir, () => traceOf(scenario, report, violation)),
+    ...(model && violation ? [storyText(model, violation)] : []),
+    ...describeViolations(report),
+    ...(hasKafkaDefaults ? [recommendation] : []),
+    ...saved,
     ...(report.engine === "random"
       ? [`To see it again: ${JSON.stringify({ seed: report.seed })} (${formatBuild()})`]
       : []),
-  ]
-  throw new Error(lines.join("\n"))
+  ].join("\n")
 }
 
 /** The search that decides: one with a violation, or else with a doubt, or else the last. */
-function searchGiven(
-  caller: string,
-  given: object,
-  { numRuns, setups: count, ...rest }: ScenarioOptions,
-  isDoubtful: (searched: Searched) => boolean,
-): Searched {
-  if (numRuns !== undefined && (rest.runs ?? numRuns) !== numRuns)
-    throw new QuorateError("USAGE", `${caller}: runs and numRuns are the same option. Remove one of them`)
-  const options = { ...rest, runs: rest.runs ?? numRuns }
-  const searchIn = (scenario: Scenario): Searched => ({ scenario, report: runSearch(caller, scenario, options) })
+function searchGiven(caller: string, given: object, givenOptions: ScenarioOptions): Searched {
+  const { setups: count, ...options } = readCheckOptions(caller, givenOptions, scenarioOptions)
+  function searchIn(scenario: Scenario): Searched {
+    const report = runSearch(caller, scenario, options)
+    const { violation } = report.violations[0]?.counterexample ?? {}
+    const saved = violation ? saveFailure(options.traceDir, () => traceOf(scenario, report, violation)) : []
+    return { scenario, report: { ...report, notes: [...report.notes, ...saved] }, saved }
+  }
   if (!isArbitrary(given)) {
     if (count !== undefined)
       throw new QuorateError("USAGE", `${caller}: the option setups needs an arbitrary of setups`)
-    const read = readClusterFiles(caller, given)
-    if (!isSetup(read)) return searchIn(read as Scenario)
-    const source = sourceOf(read)
-    const scenario = toScenario(caller, read)
-    return searchIn(source ? { ...scenario, source, notes: [...source.notes, ...scenario.notes] } : scenario)
+    return searchIn(toScenario(caller, given))
   }
   if (options.isEndless)
     throw new QuorateError("USAGE", `${caller}: isEndless needs one setup, because the first search would never end`)
@@ -158,20 +155,24 @@ function searchGiven(
     .toSorted((a, b) => countLinks(a.scenario) - countLinks(b.scenario))
   const all: Required<Searched>[] = []
   for (const { setup, scenario } of sample)
-    if (all.at(-1)?.report.violation === undefined) all.push({ ...searchIn(scenario), setup })
+    if (all.at(-1)?.report.verdict !== "violated") all.push({ ...searchIn(scenario), setup })
   const last = all.at(-1) as Required<Searched>
-  const decisive = last.report.violation === undefined ? (all.find(isDoubtful) ?? last) : last
+  const decisive =
+    last.report.verdict === "violated" ? last : (all.find(({ report }) => markOf(report.verdict) === "?") ?? last)
   const setups = all.map(({ setup, report: { verdict, runs } }) => ({ setup, verdict, runs }))
   const searched = setups.map(({ setup, runs }) => `Searched ${formatSetup(setup)} with ${formatCount(runs, "run")}`)
-  return { ...decisive, report: { ...decisive.report, setups, notes: [...searched, ...(decisive.report.notes ?? [])] } }
+  return { ...decisive, report: { ...decisive.report, setups, notes: [...searched, ...decisive.report.notes] } }
 }
 
 /** The size of a cluster, measured by its network links. */
 const countLinks = ({ model }: Scenario): number => Object.keys((model.initial as { links: object }).links).length
 
-function runSearch(caller: string, given: Scenario, options: SearchOptions): ScenarioReport {
-  const { isEndless = false, properties = [] } = options
-  const scenario = applyChanges(caller, given, properties as readonly Property<object>[])
+function runSearch(caller: string, given: Scenario, options: ScenarioOptions): ScenarioReport {
+  const { isEndless = false, properties = [], strict = false } = options
+  const changed = applyChanges(caller, given, properties as readonly Property<object>[])
+  const scenario = typeof strict === "boolean" ? changed : withStrictness(changed, strict)
+  const own = [...(given.system.extension?.properties ?? []), ...foreignProperties(given), ...properties]
+  const demandedGoals = [...own.map(({ name }) => name), ...(given.propertyNames ?? [])]
   const run = chooseRunSettings(scenario, options)
   if (isEndless && run.strategy !== "mixed")
     throw new QuorateError(
@@ -183,7 +184,16 @@ function runSearch(caller: string, given: Scenario, options: SearchOptions): Sce
   const isInterrupted = (): boolean => options.shouldStop?.() === true
   const checked = check(
     scenario,
-    { run, isEndless, deadlock: false, strict: false, search: {} },
+    {
+      run,
+      isEndless,
+      endsWhenStopped: isEndless,
+      deadlock: false,
+      strict: strict === true,
+      demandedGoals,
+      runWeakScripts,
+      search: {},
+    },
     {
       err() {},
       status() {},
@@ -193,18 +203,13 @@ function runSearch(caller: string, given: Scenario, options: SearchOptions): Sce
     },
     { show: (progress) => options.onProgress?.(progress), end() {} },
   )
-  const { searched, unused, idleRules, doubts } = checked
-  const report = {
+  const { searched, unused, idleRules, notes } = checked
+  return {
     ...(searched?.report ?? singleClusterReport(checked)),
     ...(unused && { unused }),
-    notes: [...scenario.notes, ...describeShares(checked)],
-  }
-  if (report.violation !== undefined || doubts.length === 0) return report
-  return {
-    ...report,
-    verdict: decideVerdict(report.verdict, doubts),
-    doubts,
-    ...(idleRules.length > 0 && { idleRules }),
+    ...toReport(checked),
+    notes: [...notes, ...describeShares(checked)],
+    ...(idleRules.length > 0 && checked.verdict !== "violated" && { idleRules }),
   }
 }
 
@@ -243,32 +248,4 @@ function singleClusterReport({ report, scenario, properties, changed = [], met =
     knownDefects: met,
     ...(violation && { counterexample: { config, model, properties, violation, settings: changed } }),
   } as SearchReport
-}
-
-/**
- * The doubts of `check`, and further reasons for which an assertion must not pass, such as a goal of the user's that
- * was never reached. `check` reports those with verdicts of its own.
- */
-function listDoubts(scenario: Scenario, report: ScenarioReport, { properties = [] }: SearchOptions): readonly Doubt[] {
-  if (report.steps === 0) return [{ kind: "noStep" }]
-  if (scenario.properties.length + properties.length === 0) return [{ kind: "noProperty" }]
-  const isRandom = report.engine === "random"
-  const defined = scenario.system.extension?.properties ?? []
-  const own = [...defined, ...foreignProperties(scenario), ...properties]
-  const ofProperties = report.properties.flatMap(({ name, kind, verdict, runs }): Doubt | [] => {
-    const isAmong = (some: readonly { readonly name: string }[]): boolean => some.some((one) => one.name === name)
-    if (kind === "leadsTo" && isRandom) return { kind: "leadsTo", name }
-    if (kind === "leadsTo" && verdict === "unreached") return { kind: "idleLeadsTo", name }
-    if (verdict === "unreached" && isAmong(defined)) return { kind: "unreachedGoal", name }
-    const isUnread = kind !== "sometimes" && (verdict === "not-judged" || runs === 0) && isAmong(own)
-    return isUnread ? { kind: "unreadProperty", name } : []
-  })
-  const rare = report.rareRules === undefined || report.idleRules ? [] : report.changedRules
-  const { doubts = [] } = report
-  return [
-    ...doubts,
-    ...rare.flatMap((one) => describeShortfall(one).map((why): Doubt => ({ kind: "rareRule", name: one.rule, why }))),
-    ...(report.verdict === "undecided" && !isRandom && doubts.length === 0 ? [{ kind: "stopped" } as const] : []),
-    ...ofProperties,
-  ]
 }

@@ -12,6 +12,7 @@ import {
   search,
 } from "quorate"
 import { expect, test } from "vitest"
+import { minIsrOne } from "../../test/helpers/library/setups.ts"
 import { toScenario } from "./setup-scenario.ts"
 import { noExtras, prepare } from "./simulation/setup.ts"
 
@@ -25,11 +26,10 @@ test.each<object>([
   { model: "zookeeper", leader: 2, config: { servers: 4, zookeeper: { observers: 1 } } },
 ])("the scenario of %j has the cluster of its simulation, and no other", (given) => {
   const setup = given as SimulationSetup
-  const { config, variations, tracesMaySet, knownDefects, allowedLosses } = toScenario("test", setup)
+  const { config, variations, tracesMaySet } = toScenario("test", setup)
   const withoutBudgets = (one: unknown): object => ({ ...(one as object), budgets: undefined })
   expect(withoutBudgets(config)).toEqual(withoutBudgets(prepare(setup, noExtras).plan.ample.config))
   expect([variations, tracesMaySet]).toEqual([[], []])
-  expect(knownDefects.length * Object.keys(allowedLosses).length).toBeGreaterThan(0)
 })
 
 test("a setup has the budgets of the general scenario, and each state has its cluster", () => {
@@ -39,8 +39,8 @@ test("a setup has the budgets of the general scenario, and each state has its cl
     says: "Counts the brokers",
     broken: (state) => (seen.add(brokersOf(state).length) ? null : {}),
   })
-  const setup = { model: "kraft", config: { kafka: { brokers: 5 } }, properties: [watch] } as const
-  expect(assertScenario(setup, { numRuns: 10 })).toMatchObject({ runs: 10, notes: [expect.stringMatching(/^Assumed/)] })
+  const setup = { extends: "recommended", config: { kafka: { brokers: 5 } }, properties: [watch] } as const
+  expect(assertScenario(setup, { numRuns: 10 })).toMatchObject({ runs: 10, verdict: "passed" })
   expect([...seen]).toEqual([5])
   const { budgets } = defineScenario({ extends: "kraft" }).config as { budgets: { brokerCrashes: number } }
   expect(toScenario("test", setup as never).config).toMatchObject({
@@ -57,7 +57,13 @@ const joinOneBehind: Rules = {
 const setupsWith = (rules: Rules) =>
   fc.integer({ min: 2, max: 4 }).map((brokers) => {
     const kafka = { brokers, "default.replication.factor": 2, "min.insync.replicas": 1 }
-    return { model: "kraft", config: { kafka }, rules, properties: ["acknowledged-records-survive"] } as const
+    return {
+      model: "kraft",
+      config: { kafka },
+      rules,
+      allowedLosses: minIsrOne,
+      properties: ["acknowledged-records-survive"],
+    } as const
   })
 
 test("the setups of a suite show an unsafe rule, and the failure names the setup", () => {
@@ -75,7 +81,7 @@ test("a pass says which setups were searched", () => {
 test("a doubt in one setup fails the test", () => {
   const sizes = fc.constantFrom(0, 1).map((clients) => {
     const kafka = { clients, brokers: 3 - clients, "replication.factor": 2 }
-    return { model: "kraft", config: { kafka }, properties: ["acknowledged-records-survive"] } as const
+    return { extends: "recommended", config: { kafka }, properties: ["acknowledged-records-survive"] } as const
   })
   expect(() => assertScenario(sizes, { runs: 30 })).toThrow(/assertScenario of .*"clients":0/)
 })
@@ -84,7 +90,7 @@ test.each([
   [() => assertScenario({ model: "kraft" }, { runs: 1, numRuns: 2 }), "the same option"],
   [() => assertScenario({ model: "kraft" }, { setups: 2 }), "needs an arbitrary"],
   [() => assertScenario(clusterRuns({ model: "kraft" }) as never), "and not its runs"],
-  [() => assertScenario({ model: "kraft", config: { budgets: { cuts: 1 } } }), "with defineScenario"],
+  [() => search({ extends: "recommended", cluster: "compose.yaml" }), "expected cluster or extends"],
   [() => search({ model: "kraft", confg: {} } as never), /search: .*confg/],
 ])("a wrong argument is refused: %#", (work, says) => {
   expect(work).toThrow(says)

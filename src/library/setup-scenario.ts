@@ -1,33 +1,24 @@
 // The scenario for the setup of a simulation.
 //
-// 1. Its cluster is the one that `simulate` builds, and nothing varies it: it has no `vary`, and no stored trace brings its own size.
-// 2. Its budgets, known bugs, allowed losses and runs are those of the model's general scenario.
+// 1. Its cluster is the one that `simulate` builds, and only its own `vary` varies it.
+// 2. Unless it has budgets, its budgets and runs are those of the model's general scenario.
 
 import * as fc from "fast-check"
-import { sameData } from "../engine/data.ts"
 import type { AnyArbitrary } from "../engine/random/portable-arbitrary.ts"
 import { findUnmetCondition } from "../formats/spec/conditions.ts"
-import { profileIn, profilePath } from "../formats/spec/configuration.ts"
 import { findScenario } from "../formats/spec/find-scenario.ts"
-import {
-  collectFacts,
-  combineSettings,
-  describeAssumptions,
-  describeUnused,
-  listAssumptions,
-} from "../formats/spec/given-settings.ts"
 import { withValue } from "../formats/spec/profiled-config.ts"
 import type { Scenario } from "../formats/spec/scenario.ts"
-import type { System } from "../formats/spec/system.ts"
-import { listWrittenValues } from "../formats/spec/written-values.ts"
 import type { IncidentPlan } from "../incidents/plan/plan.ts"
-import { isRecord } from "../support/collections.ts"
+import { isRecord, omitUndefined } from "../support/collections.ts"
 import { QuorateError } from "../support/errors.ts"
 import { partAt } from "../support/validate.ts"
 import { readDocument } from "../support/yaml/document.ts"
-import { defineScenario } from "./define-scenario.ts"
+import { buildDefinition } from "./define-scenario.ts"
+import { type AnyDefinition, checkKeys, extendsScenario } from "./definition.ts"
 import type { SimulatedModel } from "./simulation/events.ts"
-import { noExtras, prepare, type SimulationSetup } from "./simulation/setup.ts"
+import { isScenario, readSetup } from "./simulation/read-setup.ts"
+import { noExtras, prepare, type SimulationSetup, sourceOf } from "./simulation/setup.ts"
 import { readWrittenSetup } from "./simulation/written-setup.ts"
 
 const generalScenarios: Readonly<Record<SimulatedModel, string>> = {
@@ -36,61 +27,58 @@ const generalScenarios: Readonly<Record<SimulatedModel, string>> = {
   zookeeper: "ensemble",
 }
 
-/** A scenario has a built model, and a setup only its name. */
-export const isSetup = (given: unknown): given is SimulationSetup => isRecord(given) && typeof given.model === "string"
+/** A scenario has a built model, and a setup at most its name. */
+const isSetup = (given: unknown): boolean =>
+  isRecord(given) &&
+  !isScenario(given) &&
+  ["model", "extends", "cluster"].some((key) => typeof given[key] === "string" || Array.isArray(given[key]))
 
-export function toScenario(caller: string, setup: SimulationSetup): Scenario {
-  const { model, rules, properties } = setup
-  const { ample, settings } = buildCluster(caller, setup)
-  const { system, config } = ample
-  const general = readDocument(findScenario(generalScenarios[model]).path).data as Readonly<Record<string, unknown>>
-  const { otherBudgets, knownDefects, allowedLosses, run } = general
+/** A setup that has budgets of its own, or that is no cluster, means what it does in `defineScenario`. */
+export function toScenario(caller: string, given: unknown): Scenario {
+  if (!isSetup(given)) return given as Scenario
+  const definition = checkKeys(caller, given)
+  const { vary, tracesMaySet, run, ...cluster } = definition
+  const { model = "kraft", config, otherBudgets } = definition
+  const hasBudgets = otherBudgets !== undefined || partAt(config, ["budgets"]) !== undefined
+  if (hasBudgets || extendsScenario(definition) || !Object.hasOwn(generalScenarios, model))
+    return buildDefinition(caller, definition)
+  const setup = readSetup(caller, cluster)
+  const scenario = withGeneralBudgets(caller, setup, omitUndefined({ vary, tracesMaySet, run }))
+  const source = sourceOf(setup)
+  return source ? { ...scenario, source, notes: [...source.notes, ...scenario.notes] } : scenario
+}
+
+function withGeneralBudgets(caller: string, setup: SimulationSetup, search: AnyDefinition): Scenario {
+  const { ample, file } = buildCluster(caller, setup)
+  const general = readDocument(findScenario(generalScenarios[setup.model]).path).data as AnyDefinition
   const budgets = Object.entries(partAt(general, ["config", "budgets"]) ?? {}).filter(
-    ([name]) => findUnmetCondition(system, config, ["budgets", name]) === undefined,
+    ([name]) => findUnmetCondition(ample.system, ample.config, ["budgets", name]) === undefined,
   )
-  const keys = { ...omitDefaults(system, config), budgets: Object.fromEntries(budgets) }
-  const definition = { model, config: keys, rules, properties, otherBudgets, knownDefects, allowedLosses, run }
-  const scenario = defineScenario(definition as never) as unknown as Scenario
-  // The scenario has only the model's own keys, so it cannot tell what the user has written.
-  const facts = collectFacts(config, settings)
-  const assumed = describeAssumptions(listAssumptions(system, facts))
-  const notes = [
-    ...readWrittenSetup(setup).notes,
-    ...describeUnused(settings.given),
-    ...combineSettings(system, facts).notes,
-    ...assumed,
-    ...scenario.notes.filter((note) => !scenario.assumed?.includes(note)),
-  ]
-  const chosen = { rules: [], budgets: [], ...scenario.chosen, values: listWrittenValues(system, config, settings) }
-  return { ...scenario, notes, assumed, chosen }
+  // What a simulation chooses for itself: a healthy start, its bookkeeping, the level of detail, and the release's tool for reassignments.
+  const written = readWrittenSetup(setup).data
+  const ofTool = partAt(ample.config, ["kafka", "reassignsThroughZooKeeper"]) ? ["kafka.reassignsThroughZooKeeper"] : []
+  const paths = [...Object.keys(file.vocabulary.needs ?? {}), file.vocabulary.grain.key, ...ofTool].map((key) =>
+    key.split("."),
+  )
+  const config = paths
+    .filter((path) => partAt(ample.config, path) !== undefined && partAt(written, ["config", ...path]) === undefined)
+    .reduce<unknown>((all, path) => withValue(all, path, partAt(ample.config, path)), setup.config ?? {})
+  return buildDefinition(caller, {
+    ...setup,
+    config: withValue(config, ["budgets"], Object.fromEntries(budgets)),
+    otherBudgets: general.otherBudgets,
+    run: general.run,
+    ...search,
+  })
 }
 
 function buildCluster(caller: string, setup: SimulationSetup): IncidentPlan {
-  if (!Object.hasOwn(generalScenarios, setup.model) || partAt(setup.config, ["budgets"]) !== undefined)
-    throw new QuorateError(
-      "USAGE",
-      `${caller}: a setup has the model kraft, cluster or zookeeper, and no budgets. Build anything else with defineScenario`,
-    )
   try {
     return prepare({ ...setup, properties: [] }, noExtras).plan
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error
     throw new QuorateError(error.code, error.message.replaceAll(/^simulate\b/gm, caller), { cause: error })
   }
-}
-
-/** A search treats each key that it is given as the user's choice, and notes those without an effect. */
-function omitDefaults(system: System, config: unknown): object {
-  const [profile, path] = [profileIn(system, config), profilePath(system) ?? []]
-  const defaults: unknown = system.config.parse(profile === null ? {} : withValue({}, path, profile))
-  const changedIn = (part: object, usual: unknown) =>
-    Object.entries(part).filter(([key, value]) => key === "profile" || !sameData(value, partAt(usual, [key])))
-  const sections = Object.entries(config as object).flatMap(([key, value]) => {
-    const usual = partAt(defaults, [key])
-    if (isRecord(value) && isRecord(usual)) return [[key, Object.fromEntries(changedIn(value, usual))]]
-    return changedIn({ [key]: value }, defaults)
-  })
-  return Object.fromEntries(sections)
 }
 
 /** Some arbitraries have fewer setups than are wanted, so the draws have a limit. */
@@ -121,5 +109,5 @@ export function sampleSetups(
 }
 
 /** A setup as far as it is data. */
-export const formatSetup = ({ model, config, leader }: SimulationSetup): string =>
-  JSON.stringify({ model, config, leader })
+export const formatSetup = ({ model, extends: base, config, leader }: SimulationSetup): string =>
+  JSON.stringify({ model, extends: base, config, leader })

@@ -12,11 +12,6 @@ import { saveTrace as writeTrace } from "../formats/trace/write.ts"
 import type { SearchReport } from "../search/report.ts"
 import { QuorateError } from "../support/errors.ts"
 
-export interface TraceDirOption {
-  /** The folder in which a failed assertion saves its trace. By default it saves none. */
-  readonly traceDir?: string | undefined
-}
-
 /** A scenario, or the parts of one in which a violation was found. */
 interface TraceOrigin<S extends object> extends ModelOrigin {
   readonly model: Model<S>

@@ -63,7 +63,7 @@ type Written<Value, Path extends string> = Value extends readonly (infer Item)[]
 
 /** The settings that a cluster accepts without using them. */
 type UnusedIn<Path> = Path extends `${"kraft" | "cluster"}.kafka`
-  ? Readonly<UnusedSettings["kafka"]> & { readonly "auto.leader.rebalance.enable"?: boolean | "true" | "false" }
+  ? Readonly<UnusedSettings["kafka"]>
   : Path extends `${"kraft" | "cluster"}.kafka.topics.*`
     ? Readonly<UnusedSettings["topic"]>
     : unknown
@@ -97,4 +97,11 @@ export interface ExtensionOptions<Own> {
   readonly actions?: readonly Pick<Action<never>, "name" | "kind">[]
   /** The replaced rules. */
   readonly rules?: NoInfer<[Own] extends [never] ? Rules : ExtendedRules<Own>>
+}
+
+/** The model of a scenario, which tells a simulation of that scenario the types of its events and states. */
+export interface NamedModel<Name> {
+  readonly name: string
+  /** Only carries the type. It has no value. */
+  readonly modelName?: Name
 }

@@ -2,17 +2,20 @@ import type { ExplorerViolation } from "../formats/picture/explorer.ts"
 import type { TracePage } from "./page-data.ts"
 
 interface HeadingProps {
-  readonly page: Pick<TracePage, "says" | "verdict" | "isBroken" | "notes" | "source">
+  readonly page: Pick<TracePage, "says" | "verdict" | "notes" | "source">
   readonly children?: preact.ComponentChildren
 }
+
+/** A verdict begins with its mark. */
+const classOf = (verdict: string): string => (verdict.startsWith("✗") ? "bad" : verdict.startsWith("?") ? "open" : "")
 
 const isLoss = (note: string): boolean => /^Lost( too)?: /.test(note)
 
 /** What a page is about, and what became of it. */
-export function Heading({ page: { says, verdict, isBroken, notes, source }, children }: HeadingProps) {
+export function Heading({ page: { says, verdict, notes, source }, children }: HeadingProps) {
   return (
     <header>
-      <p class={`verdict ${isBroken ? "bad" : ""}`}>{verdict}</p>
+      <p class={`verdict ${classOf(verdict)}`}>{verdict}</p>
       <h1>{says}</h1>
       {children}
       {notes.map((note) => (
@@ -26,10 +29,10 @@ export function Heading({ page: { says, verdict, isBroken, notes, source }, chil
 }
 
 /** The verdict and the losses again, for a page that opens far below its heading. */
-export function Outcome({ page: { verdict, isBroken, notes } }: { readonly page: TracePage }) {
+export function Outcome({ page: { verdict, notes } }: { readonly page: TracePage }) {
   return (
     <>
-      <p class={`verdict ${isBroken ? "bad" : ""}`}>{verdict}</p>
+      <p class={`verdict ${classOf(verdict)}`}>{verdict}</p>
       {notes.some(isLoss) && <h3>At the end</h3>}
       {notes.filter(isLoss).map((note) => (
         <p class="note lost" key={note}>

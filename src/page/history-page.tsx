@@ -26,7 +26,7 @@ export function HistoryView({ page }: { readonly page: HistoryPage }) {
 
   return (
     <main class="history">
-      <Heading page={{ says: headline, verdict, isBroken: impossible !== undefined, notes, source }}>
+      <Heading page={{ says: headline, verdict, notes, source }}>
         {impossible !== undefined && <Reasons {...impossible} />}
       </Heading>
       <nav class="bar" aria-label="Operations">

@@ -42,7 +42,7 @@ export interface HistoryPage {
   readonly kind: "history"
   readonly title: string
   readonly source: string
-  /** `violated`, `allowed` and so on, with what it means. */
+  /** `violated`, `passed` and so on, with what it means. */
   readonly verdict: string
   readonly says: string
   readonly notes: readonly string[]
@@ -70,7 +70,6 @@ export interface SurvivePage {
   readonly title: string
   /** The files that describe the cluster. */
   readonly source: string
-  /** What the operator required, and whether it is met. Empty if nothing is. */
   readonly verdict: string
   readonly isBroken: boolean
   /** The cluster in a line. */
@@ -114,10 +113,11 @@ export interface FailureTable {
 
 /** A sentence on a cluster, with the number of its timeline if it has one. */
 export interface SurvivalFinding {
+  /** A dash marks a fact that does not decide the verdict. */
+  readonly mark: "✓" | "✗" | "?" | "-"
   readonly says: string
-  readonly isBad: boolean
-  /** Neither a tick nor a cross would be true. */
-  readonly isOpen?: boolean
+  /** Its cause, what helps, and how to accept it. */
+  readonly remedies: readonly string[]
   readonly story: number | null
 }
 

@@ -116,11 +116,11 @@ test("the page of an incident opens at the violation, under its event, and has t
   })
 })
 
-test("the page of an allowed loss opens at that loss, and marks no violation", async () => {
+test("the page of a loss that violates no property opens at that loss, and fails", async () => {
   await reading(pageOfEvents("disks", ["write", "crash 1", "crash 2", "lose-disk 1", "lose-disk 2"]), async (page) => {
     expect(await textOf(page, ".step.selected .caption")).toMatch(/^\d+!.*r1 is lost$/)
     await seeSelectedStep(page)
-    expect(await textOf(page, "main")).not.toContain("✗")
+    expect(await textOf(page, "header .verdict.bad")).toBe("✗ violated")
   })
 })
 
@@ -149,7 +149,8 @@ test("nothing in a history becomes markup or a script", async () => {
   const history = join(folder, "hostile.ndjson")
   const file = join(folder, "hostile.html")
   writeFileSync(history, lines.map((line) => JSON.stringify(line)).join("\n"))
-  expect(quorate(packageRoot, ["judge", history, "--html", file]).code).toBe(0)
+  // Nobody reads the record, so the verdict is undecided.
+  expect(quorate(packageRoot, ["judge", history, "--html", file]).code).toBe(2)
   await reading(file, async (page) => {
     expect(await textOf(page, ".operation")).toContain(value)
     expect(await textOf(page, "td.remark:not(:empty)")).toBe(value)

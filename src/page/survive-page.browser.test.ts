@@ -30,7 +30,7 @@ test("a story is chosen and stepped through with the keyboard", async () => {
       await page.keyboard.press("ArrowRight")
       await page.waitForSelector(`${shown} .step:nth-child(${event + 1}).selected`)
     }
-    expect(await textOf(page, `${shown} .details`)).toContain("Event 5: broker 1 comes back")
+    expect(await textOf(page, `${shown} .details`)).toContain("Event 5: broker 2 comes back")
     expect(await textOf(page, `${shown} .details`)).toContain("from outside the ISR")
     await page.keyboard.press("Tab")
     expect(await page.evaluate(() => document.activeElement?.textContent)).toBe("1 broker")

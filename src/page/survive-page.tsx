@@ -107,20 +107,27 @@ function Failures({ heads, table, shown, onChoose }: Choice & { heads: readonly 
 }
 
 function FindingItem({
-  finding: { says, isBad, isOpen, story },
+  finding: { mark, says, remedies, story },
   shown,
   onChoose,
 }: Choice & { finding: SurvivalFinding }) {
   return (
-    <li class={isOpen ? undefined : isBad ? "bad" : "good"}>
-      <span class="mark">{isOpen ? "?" : isBad ? "✗" : "✓"}</span>
-      {story === null ? (
-        <span>{says}</span>
-      ) : (
-        <button type="button" aria-pressed={story === shown} onClick={() => onChoose(story)}>
-          {says}
-        </button>
-      )}
+    <li class={mark === "✓" ? "good" : mark === "✗" ? "bad" : undefined}>
+      <span class="mark">{mark}</span>
+      <div>
+        {story === null ? (
+          <span>{says}</span>
+        ) : (
+          <button type="button" aria-pressed={story === shown} onClick={() => onChoose(story)}>
+            {says}
+          </button>
+        )}
+        {remedies.map((remedy) => (
+          <p class="note" key={remedy}>
+            {remedy}
+          </p>
+        ))}
+      </div>
     </li>
   )
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { readerOf, textOf } from "../../test/helpers/page/reading.ts"
-import { brokenGuarantee, difference, htmlOf, nastyReport, someReport, xmlOf } from "../../test/helpers/test-reports.ts"
+import { brokenGuarantee, difference, htmlOf, nastyReport, reportWith, xmlOf } from "../../test/helpers/test-reports.ts"
 import { fileIn } from "../../test/helpers/toy-io.ts"
 import type { TestReport } from "../commands/test/report.ts"
 
@@ -10,7 +10,7 @@ const { folder, reading } = readerOf("quorate-live-")
 const pageOf = (report: TestReport): string => fileIn(folder, "test.html", htmlOf(report))
 
 test("the page shows new divergences, folds known ones, and counts each rule", async () => {
-  const file = pageOf({ ...someReport, divergences: [{ ...difference, isKnown: true }, brokenGuarantee] })
+  const file = pageOf(reportWith({ divergences: [{ ...difference, isKnown: true }, brokenGuarantee] }))
   expect(readFileSync(file, "utf8")).not.toContain("<script")
   await reading(file, async (page) => {
     expect(await textOf(page, "h1")).toBe("kafka://localhost:9092 violates 1 guarantee apart from 1 known divergence")

@@ -36,7 +36,7 @@ export async function ensureJars(
     process.stderr.write(`${line}\n`)
   },
 ): Promise<ReleaseJars> {
-  const [, product, version] = /^(kafka|zookeeper)-(\d+\.\d+\.\d+)$/.exec(release) ?? []
+  const [, product, version] = /^(kafka|zookeeper)-(\d+\.\d+\.\d+|0\.\d+\.\d+\.\d+)$/.exec(release) ?? []
   if (product === undefined || version === undefined)
     throw new QuorateError("USAGE", `${release} is not a release. Name one such as kafka-4.4.0.`)
   checkMachine()
@@ -83,6 +83,8 @@ async function download(release: ServerRelease, version: string, recipe: string,
     `-DoutputDirectory=${unfinished}`,
     `-Drelease=${version}`,
     `-Dmajor=${Number.parseInt(version, 10)}`,
+    // Kafka has builds for Scala 2.13 since 2.4.
+    ...(/^([01]|2\.[0-3])\./.test(version) ? ["-Dscala=2.12"] : []),
   ]
   const maven = async (...args: readonly string[]): Promise<void> => {
     const { isOk, printed } = await processes.run(

@@ -21,10 +21,17 @@ import { systems } from "../../properties/systems.ts"
 import { fileIn, quorate, toyRoot } from "../../test/helpers/toy-io.ts"
 import { extendSystems } from "../formats/spec/extension.ts"
 import { packageRoot } from "../support/package-root.ts"
-import { type Doubt, decideVerdict, describeDoubt } from "./doubts.ts"
+import type { Doubt } from "./doubts.ts"
 
 const durability = "acknowledged-records-survive"
-const kafka = { brokers: 2, topics: { orders: { replicationFactor: 2, minInsyncReplicas: 1 } } }
+const kafka = {
+  brokers: 2,
+  producer: "givesUp",
+  produceRequests: 1,
+  autoLeaderRebalance: false,
+  topics: { orders: { replicationFactor: 2, minInsyncReplicas: 1 } },
+}
+const allowedLosses = { weakAcks: ["affected"], minIsrOne: ["affected"] }
 const fine = always({ name: "fine", says: "Holds", broken: () => null })
 const goal = sometimes({ name: "goal", says: "Never reached", reached: () => false })
 const asOriginal = { acknowledge: (input: never, original: (input: never) => never) => original(input) }
@@ -48,6 +55,7 @@ const sound = {
 const toDefinition = ({ config, budgets, properties, rules }: Input) => ({
   model: "kraft",
   otherBudgets: 0,
+  allowedLosses,
   config: { start: "settled", kafka, budgets, ...config },
   properties,
   rules,
@@ -84,8 +92,14 @@ const entryPoints = {
   },
   modelRun: (input: Input) => modelRun(scenarioOf(input)),
   assertRuns({ config, properties, rules, weights, cover }: Input) {
-    const setup = { model: "kraft", config: { kafka, ...config }, properties, rules } as { model: "kraft" }
-    assertRuns(clusterRuns(setup, { weights, otherWeights: 0 } as never), { numRuns: 15, seed: 1, cover } as never)
+    const setup = { model: "kraft", config: { kafka, ...config }, properties, rules, allowedLosses } as {
+      model: "kraft"
+    }
+    assertRuns(clusterRuns(setup, { weights, otherWeights: 0, search: "basic" } as never), {
+      numRuns: 15,
+      seed: 1,
+      cover,
+    } as never)
   },
 }
 
@@ -200,9 +214,9 @@ describe("a named property that nothing has exercised", () => {
     doubts = [],
   }: {
     readonly verdict: string
-    readonly doubts?: readonly Doubt[]
+    readonly doubts?: readonly { readonly says: string }[]
   }): void {
-    if (verdict === "undecided") throw new Error(doubts.map(describeDoubt).join())
+    if (verdict === "undecided") throw new Error(doubts.map(({ says }) => says).join())
   }
 
   const ways: Readonly<Record<string, (acks: string) => unknown>> = {
@@ -249,7 +263,7 @@ describe("a named property that nothing has exercised", () => {
 
   test("is no doubt, and its situation is not counted, where nobody has named it", () => {
     const report = search(scenarioOf({ ...inputWith("1"), properties: undefined as never }), { runs: 20 })
-    expect(report.doubts).toBeUndefined()
+    expect(report.doubts).toEqual([])
     expect(report.properties.find(({ name }) => name === named)).toEqual({
       name: named,
       kind: "always",
@@ -261,7 +275,7 @@ describe("a named property that nothing has exercised", () => {
 
 test.each([
   ["commits-survive", { kafka: { ...kafka, "transactional.id": "pay" } }],
-  ["every-input-is-processed", { transactions: { application: "exactly-once" } }],
+  ["every-input-is-processed", { transactions: { application: "exactly-once", offsetReset: "earliest" } }],
   ["processed-once", { transactions: { application: "exactly-once" } }],
   ["records-keep-their-order", { kafka: { ...kafka, producer: "retries", produceRequests: 5, pipelining: true } }],
 ])("crashes alone do not exercise %s", (name, config) => {
@@ -295,18 +309,7 @@ describe("an alwaysForEach without an item", () => {
 
 test("a pass of assertScenario says how many runs exercised a named property", () => {
   expect(entryPoints.assertScenario(sound).notes).toEqual([
-    expect.stringMatching(/^Assumed/),
     expect.stringMatching(/^acknowledged.*: \d+ % of the runs had a failover/),
-  ])
-})
-
-test("a doubt withdraws every verdict but a violation", () => {
-  const verdicts = ["passed", "holds", "violated"]
-  expect(verdicts.map((verdict) => decideVerdict(verdict, []))).toEqual(verdicts)
-  expect(verdicts.map((verdict) => decideVerdict(verdict, [{ kind: "noStep" }]))).toEqual([
-    "undecided",
-    "undecided",
-    "violated",
   ])
 })
 

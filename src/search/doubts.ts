@@ -1,4 +1,4 @@
-// Decides whether a pass can be trusted. `check`, `replay` and the assertions of the library each list their doubts, and all ask here.
+// The reasons why a pass cannot be trusted. `check`, `replay` and the assertions of the library all take theirs from here.
 
 import { demandSituations, needsAnItem, type Property, type PropertyReport } from "../engine/index.ts"
 import { ruleChoicesLabelled } from "../formats/spec/choices.ts"
@@ -24,17 +24,17 @@ export type Doubt =
       readonly name: string
     }
   | {
-      readonly kind: "rareRule" | "idleSetting" | "unexercisedProperty" | "unusedValue" | "variedProperty"
+      readonly kind:
+        | "rareRule"
+        | "idleSetting"
+        | "unexercisedProperty"
+        | "unusedValue"
+        | "variedProperty"
+        | "unmetPrecondition"
       readonly name: string
       readonly why: string
     }
   | { readonly kind: "rareSituation"; readonly name: string; readonly share: number; readonly wanted: number }
-
-/** A violation is true whatever else was not checked. Every other verdict needs all doubts to be absent. */
-export const decideVerdict = <Verdict extends string>(
-  verdict: Verdict,
-  doubts: readonly Doubt[],
-): Verdict | "undecided" => (verdict === "violated" || doubts.length === 0 ? verdict : "undecided")
 
 /** A share that is not 0 never reads as 0 %. */
 export const formatShare = (share: number): string =>
@@ -61,6 +61,8 @@ export function describeDoubt(doubt: Doubt): string {
       return `no run had ${doubt.name}, because ${doubt.why}`
     case "variedProperty":
       return `no run with ${doubt.why} exercised ${doubt.name}, so it held only in other clusters. Remove vary and tracesMaySet to check yours`
+    case "unmetPrecondition":
+      return `${doubt.name} needs ${doubt.why}. Change the scenario, or do not name that property`
     case "newLoss":
       return `the changed rules reach ${doubt.name}, and the original ones do not`
     case "unreadProperty":
@@ -74,7 +76,7 @@ export function describeDoubt(doubt: Doubt): string {
     case "idleLeadsTo":
       return `it checked nothing with ${doubt.name}: its whenever is true in no reachable state`
     case "unusedSetting":
-      return `the setup has ${doubt.name}, but no run had a transaction. Give clusterRuns { search: "full" }, or use assertScenario`
+      return `the setup has ${doubt.name}, but no run had a transaction. Remove search: "basic" from clusterRuns, or use assertScenario`
     case "idleEvent":
       return `the event ${doubt.name} has a weight, but no run generated it. It may need another event before it, or a setting such as kafka.spareBrokers or expandsTo`
     default:

@@ -13,18 +13,22 @@ import type { CorpusEntry, Observation, RunCoverage } from "./corpus.ts"
 import { newProbe, type Probe, type RuleObservation, withoutObservation } from "./coverage/probe.ts"
 import { type BoundedSearch, runBoundedSearch } from "./exhaustive/bounded-search.ts"
 import { blame } from "./known-bugs/blame.ts"
+import { continueHit, type HarmSearch, judgeHit, planHarmSearch } from "./known-bugs/harm.ts"
+import { causeOfBug, failsSearch } from "./leniency.ts"
 import { isSafety } from "./plan.ts"
 import { type ObservedPath, prefixLengthOf, type RunStart, restorePrefix, toFocus } from "./run-start.ts"
 import type { Slot } from "./schedule.ts"
 import { createTasks } from "./strategies.ts"
 import { addTallies, emptyTally, type SearchTally, tallyRuns } from "./tally.ts"
-import { allowsTrace, findSuspects, replayStored } from "./traces/replay.ts"
+import { allowsTrace, findSuspects, replayStored, toUnfixedSpec } from "./traces/replay.ts"
 import { tallyValues } from "./written-values.ts"
 
 /** All that a thread needs besides the plan. */
 export interface Job extends Slot {
   /** The known bugs that are fixed from its start. */
   readonly fixedBugs: readonly string[]
+  /** Set if an earlier job has hit a bug that may fail the search. */
+  readonly harmSearch?: HarmSearch
   readonly entries: readonly CorpusEntry[]
 }
 
@@ -45,16 +49,18 @@ export interface RunBatch {
   /**
    * `planned` runs are those that `--runs` counts. `directed` runs come on top, and only look for inputs on which a
    * changed rule differs from its original. They do not heal at their end, and so check no liveness property.
+   * `harm` runs repeat others in the release as it is.
    */
-  readonly kind: "planned" | "directed"
+  readonly kind: "planned" | "directed" | "harm"
   readonly spec: ClusterSpec
   readonly runs: readonly PlannedRun[]
+  readonly isSafetyOnly?: boolean
   /** The parent of runs from the corpus. It is not in the corpus yet if it was moved here from another cluster. */
   readonly parent?: { readonly steps: readonly Step[]; readonly isInCorpus: boolean }
 }
 
 /** Runs, an exhaustive search, or the name of a stored trace to replay. */
-export type Task = RunBatch | BoundedSearch | { readonly trace: string }
+export type Task = RunBatch | BoundedSearch | { readonly trace: string; readonly isUnfixed?: boolean }
 
 /** Does the tasks of a job up to the first new violation. After a known bug, the task continues with that bug fixed. */
 export function runJob(context: SearchContext, job: Job, tasks = createTasks(context, job)): JobResult {
@@ -75,7 +81,13 @@ export function runJob(context: SearchContext, job: Job, tasks = createTasks(con
     count({ specByProperty: { [violation.property]: spec }, ...(knownBug === undefined && { finding }) })
     if (knownBug === undefined) return undefined
     const isOwn = plan.system.extension?.properties.some(({ name }) => name === violation.property)
-    count({ knownBugs: { [knownBug]: finding }, ownViolations: isOwn ? { [violation.property]: knownBug } : {} })
+    const bug = plan.knownDefects.find(({ id }) => id === knownBug) as KnownBug
+    const hit = plan.leniency === undefined ? finding : { ...finding, ...judgeHit(context, bug, blamed) }
+    const isFirst = !(knownBug in tally.knownBugs)
+    count({ knownBugs: { [knownBug]: hit }, ownViolations: isOwn ? { [violation.property]: knownBug } : {} })
+    const mayHarm = isFirst && tally.knownBugs[knownBug]?.kind !== "harmful" && failsSearch(plan, causeOfBug(bug))
+    const harm = mayHarm && !spec.isClientsOnly ? continueHit(context, blamed) : undefined
+    if (harm !== undefined) attribute(harm)
     return { ...spec, fixedBugs: [...spec.fixedBugs, knownBug] }
   }
 
@@ -87,7 +99,7 @@ export function runJob(context: SearchContext, job: Job, tasks = createTasks(con
   }
 
   function addCoverage(spec: ClusterSpec, path: RunPath<object>, observations: readonly Observation[]): void {
-    if (observations.length === 0 || !isGuided(plan)) return
+    if (observations.length === 0 || !isGuided(plan) || spec.isClientsOnly) return
     const loss = path.steps.findIndex(({ definition }) => (definition.spends ?? "") in plan.allowedLosses)
     const steps = path.steps.map(({ action, choice }) => ({ action, choice }))
     const events = path.steps.flatMap(({ definition }, position) => (definition.spends === undefined ? [] : position))
@@ -114,8 +126,11 @@ export function runJob(context: SearchContext, job: Job, tasks = createTasks(con
     return { path, observations }
   }
 
-  function newBatchSampler({ kind, spec }: RunBatch, { model, properties }: BuiltCluster): Sampler<object> {
-    const checked = kind === "planned" ? properties : properties.filter(isSafety)
+  function newBatchSampler(
+    { kind, spec, isSafetyOnly }: RunBatch,
+    { model, properties }: BuiltCluster,
+  ): Sampler<object> {
+    const checked = kind === "directed" || isSafetyOnly ? properties.filter(isSafety) : properties
     // A walk that remembers results would hide the calls of a rule.
     const isFrequent = !hasChangedRule && plan.variations.length === 0 && spec.budgets === undefined
     return newSampler(model, hasChangedRule ? checked.map(withoutObservation) : checked, { shouldStop, isFrequent })
@@ -144,7 +159,7 @@ export function runJob(context: SearchContext, job: Job, tasks = createTasks(con
   function countRuns({ kind, spec }: RunBatch, cluster: BuiltCluster, made: RunTally): void {
     const counts = tallyRuns(cluster, spec, made)
     if (kind === "planned") count({ ...counts, ...tallyValues(plan, cluster, counts) })
-    else count({ spent: counts.spent, directedRuns: made.runs })
+    else if (kind === "directed") count({ spent: counts.spent, directedRuns: made.runs })
     const salt = saltOf(spec.picks)
     if (kind === "planned" && made.states !== null) states.push(made.states.map((hash) => hash ^ salt))
   }
@@ -167,7 +182,7 @@ export function runJob(context: SearchContext, job: Job, tasks = createTasks(con
       if (differs && !(rule in tally.differingRuns)) count({ differingRuns: { [rule]: 0 } })
     }
     const { searched, violation } = observeCalls(noteEffect, () => runBoundedSearch(cluster, search, shouldStop))
-    if (searched !== undefined) count({ boundedSearches: [searched] })
+    if (searched !== undefined && !spec.isClientsOnly) count({ boundedSearches: [searched] })
     if (violation !== undefined) observeSteps(spec, cluster, violation.steps)
     const fixed = violation && attribute({ spec, violation })
     if (fixed) searchExhaustively({ ...search, spec: fixed })
@@ -185,11 +200,31 @@ export function runJob(context: SearchContext, job: Job, tasks = createTasks(con
     if (fixed) replayTrace(name, { trace, spec: fixed })
   }
 
+  function replayUnfixed(name: string): void {
+    const fitted = traces.fitted(name)
+    const spec = fitted && toUnfixedSpec(plan, fitted)
+    const cluster = spec && build(spec)
+    const violation = fitted && cluster && allowsTrace(cluster, fitted.trace) && replayStored(cluster, fitted.trace)
+    if (spec && violation) attribute({ spec, violation }, name)
+  }
+
+  function seekHarm(task: RunBatch | BoundedSearch): void {
+    const search = job.harmSearch ?? planHarmSearch(plan, tally.knownBugs)
+    if (search === undefined || tally.finding !== null) return
+    const { fixedBugs, isSafetyOnly } = search
+    const spec = { ...task.spec, fixedBugs, isClientsOnly: true } as const
+    if (build(spec) === undefined) return
+    if ("runs" in task) workFor("runs", () => makeRuns({ ...task, kind: "harm", spec, isSafetyOnly }))
+    else workFor("sweeps", () => searchExhaustively({ ...task, spec }))
+  }
+
   for (const task of tasks) {
     if (tally.finding !== null || shouldStop()) break
     if ("runs" in task) workFor("runs", () => makeRuns(task))
-    else if ("trace" in task) workFor("traces", () => replayTrace(task.trace))
+    else if ("trace" in task)
+      workFor("traces", () => (task.isUnfixed ? replayUnfixed(task.trace) : replayTrace(task.trace)))
     else workFor("sweeps", () => searchExhaustively(task))
+    if (!("trace" in task)) seekHarm(task)
   }
   return { number: job.number, tally, states, coverage }
 }

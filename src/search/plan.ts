@@ -6,18 +6,26 @@ import type { Chance, Property, Watch } from "../engine/index.ts"
 import { hashName, mixHash, newChance, newSeededRandom } from "../engine/index.ts"
 import type { ChangedRule } from "../formats/spec/chosen.ts"
 import { goalToProperty } from "../formats/spec/goal.ts"
-import { selectByNames, withNotices, withOwnNames } from "../formats/spec/property-names.ts"
+import { listExceptions, selectByNames, withNotices, withOwnNames } from "../formats/spec/property-names.ts"
 import type { Scenario } from "../formats/spec/scenario.ts"
 import { propertiesByName, type System } from "../formats/spec/system.ts"
 import type { WrittenValue } from "../formats/spec/written-values.ts"
 import { withDemandedSituations } from "./doubts.ts"
+import { withLossProperties } from "./leniency.ts"
 import type { StrategyName } from "./strategies.ts"
 
 /** Everything that decides what a search does. It is plain data, so that other threads can do a part of it. */
 export interface SearchPlanData
   extends Pick<
     Scenario,
-    "config" | "propertyNames" | "variations" | "knownDefects" | "unexcusedDefects" | "allowedLosses" | "tracesMaySet"
+    | "config"
+    | "propertyNames"
+    | "variations"
+    | "knownDefects"
+    | "unexcusedDefects"
+    | "allowedLosses"
+    | "tracesMaySet"
+    | "leniency"
   > {
   /** The rule choices that differ from the release's. The search is guided by them, and by the replaced rules of its system. */
   readonly chosenRules: readonly ChangedRule[]
@@ -76,6 +84,7 @@ export function createPlan(scenario: PlannedScenario, options: PlanOptions = {})
     allowedLosses,
     knownDefects: goal === undefined ? knownDefects : [],
     unexcusedDefects: scenario.unexcusedDefects ?? [],
+    ...(scenario.leniency && goal === undefined && { leniency: scenario.leniency }),
     chosenRules: scenario.chosen?.rules ?? [],
     writtenValues: scenario.chosen?.values ?? [],
     propertyNames:
@@ -106,7 +115,8 @@ export function selectPlanProperties(plan: SearchPlan, config: unknown): readonl
     )
   const bugs = [...knownDefects, ...unexcusedDefects]
   const chosen = selectByNames(system, config, bugs, propertyNames && withNotices(propertyNames, system, config))
-  const selected = withDemandedSituations(system, chosen, propertyNames ?? [])
+  const withLosses = withLossProperties(plan, config, chosen, listExceptions(propertyNames))
+  const selected = withDemandedSituations(system, withLosses, propertyNames ?? [])
   return plan.isSafetyOnly ? selected.filter(({ kind }) => kind !== "afterHealing") : selected
 }
 

@@ -117,6 +117,8 @@ export interface SearchResult {
   readonly properties: readonly Property<object>[]
   readonly tally: SearchTally
   readonly states: BigUint64Array | null
+  /** By violated property: the known bug behind the counterexample, if it has one. */
+  readonly blamed?: Readonly<Record<string, string>>
 }
 
 interface SearchEnding {
@@ -156,7 +158,7 @@ export function reportSearch(context: SearchContext, ending: SearchEnding): Sear
     storedTraces: reportStoredTraces(context.traces.names(), tally),
     knownDefects: plan.knownDefects.flatMap((bug) => {
       const found = tally.knownBugs[bug.id]
-      return found === undefined ? [] : reportKnownBugHit(context, bug, found)
+      return found === undefined || found.kind === "mixed" ? [] : reportKnownBugHit(context, bug, found)
     }),
     ...(counterexample && { counterexample }),
   }

@@ -21,8 +21,9 @@ describe("known bugs", () => {
     expect(replay(model, violation.steps).kind).not.toBe("refused")
   })
 
-  test("one that is not listed is a violation", () => {
-    expect(search(scenario({ knownDefects: [] })).violation?.property).toBe("epochs-stay")
+  test("one that no release fixes fails only a scenario that asks for it", () => {
+    expect(search(scenario({ knownDefects: [] })).verdict).toBe("passed")
+    expect(search(scenario({ knownDefects: [], failOn: ["forgotten-epoch"] })).violation?.property).toBe("epochs-stay")
   })
 
   test("`all` lists it", () => {
@@ -147,7 +148,7 @@ describe("a search without an end that has missed a goal", () => {
   })
 
   test("gives up after as many runs as a default check adds", () => {
-    expect(searchForGoal(1_000)).toMatchObject({ verdict: "unreached", runs: 180, ownRunsAt: [84, 108] })
+    expect(searchForGoal(1_000)).toMatchObject({ verdict: "unreached", runs: 180, ownRunsAt: [84, 108, 180] })
   })
 })
 
@@ -169,7 +170,7 @@ describe("assertScenario", () => {
       broken: ({ written }) => (written > 1 ? {} : null),
     })
     expect(() => assertScenario(scenario({ vary }), { properties: [mine], seed: 3 })).toThrow(
-      /^Property one-write is violated: One write is enough\nWith these settings: nodes=2\n.*Write.*{"seed":3} \(build [0-9a-f]{12}\)$/s,
+      /^✗ violated: .*\nProperty one-write is violated: One write is enough\nWith these settings: nodes=2\n.*Write.*{"seed":3} \(build [0-9a-f]{12}\)$/s,
     )
   })
 

@@ -17,14 +17,16 @@ import { isNotice, type Shard, type Watch } from "../engine/index.ts"
 import { newDistinctStates } from "../engine/random/walk/distinct-states.ts"
 import { invariant } from "../support/errors.ts"
 import { differsInNewRuns, isGuided, listChangedRules, listRareRules } from "./changed-rules.ts"
+import type { SearchFinding } from "./clusters/build.ts"
 import { newSearchContext, type SearchContext } from "./context.ts"
 import { Corpus } from "./corpus.ts"
 import { type JobPool, newDispatcher, type Round } from "./dispatch.ts"
 import { type Job, type JobResult, runJob } from "./job.ts"
+import { findWorstHit, planHarmSearch } from "./known-bugs/harm.ts"
 import { deriveChance, listKnownBugs, type SearchPlan } from "./plan.ts"
 import { reportSearch, type SearchResult, statesSeenMax } from "./report.ts"
 import { type JobRange, newSchedule, nextJob, selectJobs } from "./schedule.ts"
-import { shrinkFinding } from "./shrink/shrink.ts"
+import { shrinkFinding, shrinkHit } from "./shrink/shrink.ts"
 import { strategies } from "./strategies.ts"
 import { addTallies, emptyTally, type NumberedFinding } from "./tally.ts"
 
@@ -72,7 +74,8 @@ export function runSearch(plan: SearchPlan, watch: Partial<Watch>, sharing: Sear
   }
 
   /** Whether the search may add work. A shard may not, because it sees only a part of the results. */
-  const isOpen = (): boolean => shard === undefined && tally.finding === null && !shouldStop()
+  const isOpen = (): boolean =>
+    shard === undefined && tally.finding === null && findWorstHit(tally.knownBugs) === undefined && !shouldStop()
   /** Makes extra runs in this thread, until every goal was reached or the overtime is used up. */
   function seekGoals(firstJob: number): void {
     const goals = context.ownCluster().properties.filter((one) => one.kind === "sometimes" && !isNotice(one))
@@ -107,10 +110,14 @@ export function runSearch(plan: SearchPlan, watch: Partial<Watch>, sharing: Sear
   // Then runs for the goals that are still missing.
   if (plan.mayAddRuns) seekGoals(overtimeEnd)
 
-  const { finding } = tally
-  const shrunk =
-    finding !== null && (shouldShrink?.(finding, tally.runs) ?? true) ? shrinkFinding(context, finding) : finding
-  return reportSearch(context, { tally, states, finding: shrunk, isStopped, isShard: shard !== undefined })
+  // A known bug that fails the search has not ended it, because it may have nothing to do with the user's question.
+  const hit = tally.finding === null ? findWorstHit(tally.knownBugs) : undefined
+  const finding = tally.finding ?? hit ?? null
+  const shrink = (found: NumberedFinding): SearchFinding =>
+    hit === undefined ? shrinkFinding(context, found) : shrinkHit(context, hit, hit.id)
+  const shrunk = finding !== null && (shouldShrink?.(finding, tally.runs) ?? true) ? shrink(finding) : finding
+  const result = reportSearch(context, { tally, states, finding: shrunk, isStopped, isShard: shard !== undefined })
+  return hit === undefined ? result : { ...result, blamed: { [hit.violation.property]: hit.id } }
 }
 
 /** A job ignores the results of so many jobs right before it, because other threads may still be at them. */
@@ -152,7 +159,8 @@ export function newRound({ plan, schedule }: SearchContext, first: number): Roun
       const isNeedless =
         makesNoPlannedRuns && !plan.isEndless && listChangedRules(plan).every((rule) => differsInNewRuns(learned, rule))
       const entries = isNeedless ? [] : (drawEntries?.(corpus, chance) ?? [])
-      return { ...slot, fixedBugs, entries }
+      const harmSearch = planHarmSearch(plan, learned.knownBugs)
+      return { ...slot, fixedBugs, entries, ...(harmSearch && { harmSearch }) }
     },
   }
 }

@@ -23,6 +23,7 @@ import type { SearchContext } from "./context.ts"
 import type { Corpus, CorpusEntry } from "./corpus.ts"
 import { planShortSearch } from "./exhaustive/bounded-search.ts"
 import type { Job, PlannedRun, RunBatch, Task } from "./job.ts"
+import { causeOfBug, failsSearch } from "./leniency.ts"
 import { deriveChance, listKnownBugs, type SearchPlan } from "./plan.ts"
 import type { AfterPrefix, RunStart } from "./run-start.ts"
 import { expandSubsteps } from "./shrink/timing.ts"
@@ -282,10 +283,19 @@ function tryEachSize(context: SearchContext, { number }: Job, chance: Chance): r
 /** Runs find the shallow bugs soonest. So the stored traces are spread over so many jobs, and the short search waits for the job with this number. */
 const firstJobs = { replayingJobs: 30, shortSearchJob: 18 } as const
 
-function replayTraces({ traces, schedule }: SearchContext, { number }: Job): readonly Task[] {
+/**
+ * The trace of a bug is replayed with its fix, as a regression test. If that bug would fail the search, the trace is also
+ * replayed in the release as it is. That comes first for the bugs that can cost a record, because a search may be short.
+ */
+function replayTraces({ plan, traces, schedule }: SearchContext, { number }: Job): readonly Task[] {
   const jobs = Math.min(firstJobs.replayingJobs, schedule.length)
   const names = traces.names()
-  return names.flatMap((trace, index) => (Math.floor((index * jobs) / names.length) === number ? { trace } : []))
+  return names.flatMap((trace, index) => {
+    const due = Math.floor((index * jobs) / names.length)
+    const bug = plan.knownDefects.find((one) => trace === `bugs/${one.id}` && failsSearch(plan, causeOfBug(one)))
+    const dueUnfixed = bug && (bug.property.includes("acknowledged-") ? 0 : due)
+    return [...(due === number ? [{ trace }] : []), ...(dueUnfixed === number ? [{ trace, isUnfixed: true }] : [])]
+  })
 }
 
 /** An exhaustive search of the scenario as it is written. With a small `--runs`, the search ends before it. */

@@ -3,6 +3,7 @@
 import type { Model, Property, RunTally } from "../engine/index.ts"
 import { countCheckingRuns } from "../engine/random/count/run-counter.ts"
 import type { BuiltCluster, ClusterSpec, SearchFinding } from "./clusters/build.ts"
+import { compareHits, type HitKind } from "./known-bugs/harm.ts"
 
 type ByName<T> = Readonly<Record<string, T>>
 
@@ -40,7 +41,7 @@ export interface SearchTally {
   readonly differingNewRuns: ByName<number>
   /** The runs that only looked for new inputs of a changed rule. They are not among `runs`. */
   readonly directedRuns: number
-  /** The first finding of each known bug. */
+  /** The worst finding of each known bug, and of those the first. */
   readonly knownBugs: Readonly<Record<string, NumberedFinding>>
   /** By property of the user: a known bug that has violated it. */
   readonly ownViolations: Readonly<Record<string, string>>
@@ -64,6 +65,8 @@ export interface NumberedFinding extends SearchFinding {
   readonly job: number
   /** The stored trace whose replay led to it. */
   readonly trace?: string
+  /** Set on the hit of a known bug. */
+  readonly kind?: HitKind
 }
 
 export const emptyTally: SearchTally = {
@@ -111,7 +114,7 @@ export function addTallies(a: SearchTally, more: Partial<SearchTally>): SearchTa
     differingRuns: mergeRecords(a.differingRuns, b.differingRuns, plus),
     differingNewRuns: mergeRecords(a.differingNewRuns, b.differingNewRuns, plus),
     directedRuns: a.directedRuns + b.directedRuns,
-    knownBugs: mergeRecords(a.knownBugs, b.knownBugs, earlier),
+    knownBugs: mergeRecords(a.knownBugs, b.knownBugs, worse),
     ownViolations: mergeRecords(a.ownViolations, b.ownViolations, (x, y) => [x, y].sort()[0] as string),
     finding: a.finding === null || b.finding === null ? (a.finding ?? b.finding) : earlier(a.finding, b.finding),
   }
@@ -122,6 +125,8 @@ const plus = (a: number, b: number): number => a + b
 const union = (a: readonly string[], b: readonly string[]): readonly string[] => [...new Set([...a, ...b])].sort()
 
 const earlier = (a: NumberedFinding, b: NumberedFinding): NumberedFinding => (b.job < a.job ? b : a)
+
+const worse = (a: NumberedFinding, b: NumberedFinding): NumberedFinding => (compareHits(b, a) < 0 ? b : a)
 
 function mergeRecords<T>(a: ByName<T>, b: ByName<T>, join: (a: T, b: T) => T): ByName<T> {
   if (Object.keys(b).length === 0) return a

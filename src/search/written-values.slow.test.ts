@@ -57,10 +57,12 @@ test("merge decides for the shards, of which only one had the value", () => {
   expect(varied.written).toContainEqual({ setting: "kafka.brokers=4", runs: 12, unexercised: [] })
 })
 
+const withAcks1 = { allowedLosses: { weakAcks: ["affected"], retriesWithoutIdempotence: ["affected"] } }
+
 test.each([{ "kafka.acks": ["all"] }, { "kafka.producer": "idempotent" }])(
   "a named property does not pass for acks=1 on the runs with %j",
   (alternative) => {
-    const weak = definitionOf({ acks: 1 }, alternative, { properties: [durability] })
+    const weak = definitionOf({ acks: 1 }, alternative, { ...withAcks1, properties: [durability] })
     expect(search(defineScenario(weak), { runs: 48 })).toMatchObject({
       verdict: "undecided",
       doubts: [{ kind: "variedProperty", name: durability, why: expect.stringContaining('kafka.acks=["1"]') }],
@@ -69,7 +71,7 @@ test.each([{ "kafka.acks": ["all"] }, { "kafka.producer": "idempotent" }])(
 )
 
 test("a guarantee that was not named says that it held only in other clusters", () => {
-  const { out } = check(definitionOf({ acks: 1 }, { "kafka.acks": ["all"] }), "--runs", "120")
+  const { out } = check(definitionOf({ acks: 1 }, { "kafka.acks": ["all"] }, withAcks1), "--runs", "120")
   expect(out).toMatch(/Held: acknowledged records survive, but only in other clusters than yours: not with kafka.acks/)
 })
 
@@ -91,12 +93,12 @@ test("a program that replaces the configuration has not written the earlier valu
   expect(search({ ...scenario, config }, { runs: 24 }).verdict).toBe("passed")
 })
 
-test("a pass without vary names its one cluster, and what it has assumed", () => {
+test("a pass without vary names its one cluster", () => {
   const { vary: _, ...plain } = larger
   const { code, out } = check(plain, "--runs", "24")
   expect([code, out]).toEqual([
     0,
     expect.stringContaining("Searched 1 cluster: 4 brokers, all controllers as one process"),
   ])
-  expect(out).toContain("Assumed: enable.idempotence=false (Kafka's default is true)")
+  expect(out).not.toContain("Assumed")
 })

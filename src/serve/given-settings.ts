@@ -21,8 +21,8 @@ export interface GivenBrokerSetting {
 }
 
 /** Later entries take precedence. */
-export function collectSettings({ settings = "", set = {}, log }: ClusterOptions): readonly GivenBrokerSetting[] {
-  return [...Object.entries(parseSettings(settings, "settings", { note: log })), ...Object.entries(set)].map(
+export function collectSettings({ settings = "", set = {} }: ClusterOptions): readonly GivenBrokerSetting[] {
+  return [...Object.entries(parseSettings(settings, "settings")), ...Object.entries(set)].map(
     ([written, given]): GivenBrokerSetting => {
       const value = `${given}`
       if (!/^[A-Z_][A-Z\d]*(_|$)|^[a-z]+_proxy$/.test(written))

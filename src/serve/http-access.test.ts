@@ -45,6 +45,19 @@ test("another host can neither read, inject nor stop without a password", async 
   expect((await fetch(records, { headers: { authorization: basic("bob:other") } })).status).toBe(200)
 })
 
+// Only Linux has more loopback addresses without a setup.
+test.runIf(process.platform === "linux")("only httpHost moves the API", async () => {
+  const cluster = await startCluster({ brokers: 1, host: "127.0.0.2", http: 0 })
+  onTestFinished(cluster.stop)
+  const { ensemble } = await servedEnsemble({ host: "127.0.0.2", http: 0 })
+  const moved = await startCluster({ brokers: 1, http: 0, httpHost: "127.0.0.3" })
+  onTestFinished(moved.stop)
+  expect(cluster.bootstrapServers).toMatch(/^127\.0\.0\.2:/)
+  const urls = [cluster, ensemble, moved].map(({ httpUrl }) => new URL(`${httpUrl}/status`))
+  expect(urls.map(({ hostname }) => hostname)).toEqual(["127.0.0.1", "127.0.0.1", "127.0.0.3"])
+  for (const url of urls) expect((await fetch(url)).status).toBe(200)
+})
+
 test("the API can have its own host", async () => {
   const { ensemble, said } = await servedEnsemble({ advertise: "zookeeper", http: 0, httpHost: "127.0.0.1" })
   expect(ensemble.httpUrl).toMatch("http://127.0.0.1:")

@@ -35,5 +35,5 @@ export function describeExposure(host: string, users: Users): string | undefined
   const risk = hasUsers(users)
     ? "Other hosts need a user's password, but passwords and records travel unencrypted"
     : "Anyone who reaches it can read all data, inject faults and stop the servers"
-  return `The HTTP API on ${host} is open to the network. ${risk}. To keep it local, set --http-host (httpHost) to 127.0.0.1.`
+  return `The HTTP API on ${host} is open to the network. ${risk}. To keep it local, leave out --http-host (httpHost).`
 }

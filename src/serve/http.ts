@@ -90,11 +90,11 @@ export async function serveHttp(
     if (body === stopping) response.once("close", requestStop)
     response.writeHead(status, { "content-type": type, "x-content-type-options": "nosniff" }).end(text)
   })
-  const { httpHost, http: port = 0 } = options
-  const host = httpHost ?? options.host ?? loopback
+  // It never follows `host`, because whoever opens the brokers to a network has not asked to open their faults too.
+  const { httpHost: host = loopback, http: port = 0 } = options
   const { address } = await bound.bind({ host, port }, (socket) => http.emit("connection", socket))
   const warning = describeExposure(address.host, options.users)
   if (warning) log(warning)
-  const urlHost = httpHost === undefined || isWildcardHost(httpHost) ? parseAdvertised(options).host : httpHost
+  const urlHost = isWildcardHost(host) ? parseAdvertised(options).host : host
   return `http://${formatAddress({ ...address, host: urlHost })}`
 }

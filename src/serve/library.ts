@@ -32,7 +32,7 @@ export interface ServedListener {
 
 /** A Kafka cluster for tests, in this process and in memory. Its addresses are those of the listener `main`. */
 export interface ServedCluster extends Faults, Omit<ServedListener, "close"> {
-  /** The names in the options `set` and `settings` that have no effect. */
+  /** The settings in the options `cluster`, `set` and `settings` that have no effect. */
   readonly ignoredSettings: readonly string[]
   /** The open listeners by name. */
   readonly listeners: Readonly<Record<string, ServedListener>>

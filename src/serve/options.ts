@@ -17,10 +17,14 @@ export const listenerSchema = z
   .strictObject({ port, host: name, advertise: name, protocol: z.enum(securityProtocols) })
   .partial()
 
+export const sizeLimits = { brokers: 7, controllers: 5 } as const
+
 export const clusterSchema = listenerSchema
   .extend({
-    brokers: count.max(7),
-    controllers: count.max(5),
+    cluster: z.union([name, z.array(name).min(1)]),
+    brokers: count.max(sizeLimits.brokers),
+    controllers: count.max(sizeLimits.controllers),
+    combinedNodes: z.int().min(0),
     listeners: z.record(name, listenerSchema),
     tls: z.union([z.boolean(), z.strictObject({ cert: name, key: name })]),
     users: z.record(name, z.union([name, z.array(name)])),

@@ -8,7 +8,8 @@ test.each([{ brokers: 3 }, { brokers: 1 }, { kafka: "3.9" }])(
     const { cluster } = await served({ ...options, topics: {} })
     expect(await testServer(cluster.url, { runs: 100, timeout: 120 })).toMatchObject({
       verdict: "passed",
-      divergences: [],
+      violations: [],
+      tolerated: [],
     })
   },
 )

@@ -6,7 +6,9 @@ import { kraftClusterConfig } from "../model/kraft/config.ts"
 import { createServedRules } from "../model/served/cluster.ts"
 import { QuorateError } from "../support/errors.ts"
 import { loadZstd } from "../wire/kafka/records/zstd.ts"
+import type { DescribedCluster } from "./cluster-files.ts"
 import { collectSettings, describeIgnored, type GivenBrokerSetting, listWrittenNames } from "./given-settings.ts"
+import { isDocument } from "./pasted-settings.ts"
 import type { ClusterServer, ServerPlan } from "./server.ts"
 import { brokerSettingNames, initialSettings } from "./settings/initial.ts"
 import { addTopic } from "./topics.ts"
@@ -18,12 +20,28 @@ const newestRules = createServedRules(
   cleanerBehaviour.parse({}),
 )
 
-/** The rules and the settings that the options ask for. */
+/** The options with what their cluster's files say. The readers of those are loaded only if there are any. */
+export async function readClusterOption({ cluster = [], ...options }: ClusterOptions): Promise<DescribedCluster> {
+  const { settings = "", ...others } = options
+  const [paths, isWhole] = [[cluster].flat(), isDocument(settings)]
+  if (paths.length === 0 && !isWhole) return { options, ignored: [] }
+  const { withClusterFiles } = await import("./cluster-files.ts")
+  return withClusterFiles(paths, isWhole ? { "settings.yaml": settings } : {}, isWhole ? others : options)
+}
+
+/** The rules and the settings that the options ask for. `ofFiles` has the settings of a cluster's files that have no effect. */
 export async function createPlan(
   options: ClusterOptions,
+  ofFiles: readonly GivenBrokerSetting[] = [],
 ): Promise<ServerPlan & { readonly ignoredSettings: readonly string[] }> {
   await loadZstd()
-  const { brokers = 3, controllers = 3, kafka, memory = 512 * 2 ** 20, log = () => {} } = options
+  const { brokers = 3, controllers = 3, combinedNodes = 0, kafka, memory = 512 * 2 ** 20, log = () => {} } = options
+  const most = Math.min(brokers, controllers)
+  if (combinedNodes > most)
+    throw new QuorateError(
+      "USAGE",
+      `combinedNodes: expected at most ${most}, because each is a broker and a controller, found ${combinedNodes}`,
+    )
   const given = collectSettings(options)
   const valuesOf = (wanted: GivenBrokerSetting["kind"]): ReadonlyMap<string, string> =>
     new Map(given.filter(({ kind }) => kind === wanted).map(({ name, value }) => [name, value]))
@@ -34,10 +52,10 @@ export async function createPlan(
       ? { rules: newestRules }
       : (await import("../driver/served/rules.ts")).resolveServedRules(kafka, rules, brokerSettingNames())
   const { settings, withoutEffect } = initialSettings(valuesOf("setting"), { ...chosen, brokers })
-  const ignored = given.filter(({ kind, name }) => kind === "variable" || withoutEffect.includes(name))
+  const ignored = [...ofFiles, ...given.filter(({ kind, name }) => kind === "variable" || withoutEffect.includes(name))]
   const ignoredSettings = listWrittenNames(ignored)
   if (ignored.length > 0) log(describeIgnored(ignored))
-  return { ...chosen, brokers, controllers, settings, ignoredSettings, memory, log }
+  return { ...chosen, brokers, controllers, combinedNodes, settings, ignoredSettings, memory, log }
 }
 
 /** Creates the topics that the options ask for. */

@@ -14,6 +14,7 @@ export interface ServerPlan {
   readonly version?: string
   readonly brokers: number
   readonly controllers: number
+  readonly combinedNodes: number
   readonly settings: ServedSettings
   readonly memory: number
   readonly log: (line: string) => void

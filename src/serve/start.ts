@@ -6,7 +6,7 @@ import type { HttpApi } from "./http.ts"
 import type { ServedCluster } from "./library.ts"
 import { ClusterListeners } from "./listeners.ts"
 import { checkHttpOptions, clusterSchema } from "./options.ts"
-import { addFirstTopics, createPlan } from "./plan.ts"
+import { addFirstTopics, createPlan, readClusterOption } from "./plan.ts"
 import { BrokerPorts } from "./ports.ts"
 import { ClusterServer } from "./server.ts"
 import { startTimers } from "./timers.ts"
@@ -21,10 +21,11 @@ export interface StartedClusterServer {
 }
 
 /** If it fails, no port stays open. */
-export async function startServer(options: ClusterOptions): Promise<StartedClusterServer> {
-  checkOptions(clusterSchema, options)
-  checkHttpOptions(options)
-  const { ignoredSettings, ...plan } = await createPlan(options)
+export async function startServer(given: ClusterOptions): Promise<StartedClusterServer> {
+  checkOptions(clusterSchema, given)
+  checkHttpOptions(given)
+  const { options, ignored } = await readClusterOption(given)
+  const { ignoredSettings, ...plan } = await createPlan(options, ignored)
   const server = new ClusterServer(plan)
   addFirstTopics(server, options)
   const ports = new BrokerPorts(server)

@@ -2,6 +2,7 @@
 // first seen, and fires those that have run for their configured time.
 
 import type { GroupTimeout } from "../model/groups/coordinator/requests.ts"
+import { withRebalancedLeader } from "../model/kraft/controller/requested-election.ts"
 import type { TransactionalId } from "../model/transactions/entries.ts"
 import { cached, groupBy } from "../support/collections.ts"
 import { cleanupTimers } from "./cleanup/schedule.ts"
@@ -54,6 +55,16 @@ export function* runningTimers(server: ClusterServer): Iterable<ServerTimer> {
         ms: Number(server.plan.settings.static.get("unclean.leader.election.interval.ms") ?? 0),
         fire: () => driver.tryEvent("ElectPeriodically", { partition }),
       }
+  if (server.plan.settings.flag("auto.leader.rebalance.enable"))
+    yield {
+      kind: "election",
+      key: "leader rebalance",
+      ms: 1000 * server.number("leader.imbalance.check.interval.seconds"),
+      fire() {
+        for (const partition of driver.kraft.kafka.partitions)
+          driver.administer(withRebalancedLeader(driver.kraft.rules, driver.metadata, partition))
+      },
+    }
   yield* groupTimers(server)
   yield* cleanupTimers(server)
 }

@@ -104,10 +104,17 @@ export interface ListenerOptions {
 
 /** Its listener options describe the listener `main`. */
 export interface ClusterOptions extends ListenerOptions {
+  /**
+   * The files or folders of a real cluster, as `survive` takes them. They give the release, the servers, the settings
+   * and the topics, and the other options override them. Without them, the cluster has the setup `recommended`.
+   */
+  readonly cluster?: string | readonly string[] | undefined
   /** From 1 to 7. Default: 3. */
   readonly brokers?: number | undefined
   /** The size of the KRaft quorum, from 1 to 5. Default: 3. */
   readonly controllers?: number | undefined
+  /** How many of the first brokers share a process with the controller of their number, and stop with it. Default: 0. */
+  readonly combinedNodes?: number | undefined
   /** More listeners by name, such as one for clients in containers. */
   readonly listeners?: Readonly<Record<string, ListenerOptions>> | undefined
   /** Enables TLS, with your certificate and key as PEM text. `true` generates them: clients then trust `cluster.ca`. */
@@ -123,15 +130,15 @@ export interface ClusterOptions extends ListenerOptions {
    */
   readonly set?: Readonly<Record<string, string | number | boolean>> | undefined
   /**
-   * Broker settings as text: a Compose file, lines of its `environment`, or a server.properties. `set` takes
-   * precedence.
+   * Broker settings as lines, such as those of an `environment` in Compose. `set` takes precedence. A whole Compose
+   * file is read as the files of `cluster` are.
    */
   readonly settings?: string | undefined
   /** The port of the HTTP API. 0 picks a free port. Default: off. */
   readonly http?: number | undefined
   /**
-   * The listen address of the HTTP API. Default: `host`. With `users`, requests from other hosts need Basic
-   * authentication.
+   * The listen address of the HTTP API. Default: 127.0.0.1, whatever `host` is. With `users`, requests from other hosts
+   * need Basic authentication.
    */
   readonly httpHost?: string | undefined
   /**

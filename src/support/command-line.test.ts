@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process"
-import { describe, expect, test } from "vitest"
+import { describe, expect, test, vi } from "vitest"
 import { posixTest } from "../../test/helpers/posix.ts"
 import { formatCommandLine, quoteForShell } from "./command-line.ts"
 
@@ -23,6 +23,26 @@ posixTest("sh reads the printed words as they were", () => {
   const line = formatCommandLine("quorate", ...words)
   const printed = execFileSync("sh", ["-c", `quorate() { printf '%s\\0' "$@"; }; ${line}`], { encoding: "utf8" })
   expect(printed.split("\0").slice(0, -1)).toEqual(words)
+})
+
+posixTest.each([
+  [["--env", "DB_PASSWORD=it's made up"], '--env DB_PASSWORD="$DB_PASSWORD"'],
+  [["--env=DB_PASSWORD=1"], '--env=DB_PASSWORD="$DB_PASSWORD"'],
+  [["--set", "kafka.ssl.key.password=***"], '--set kafka.ssl.key.password="$KAFKA_SSL_KEY_PASSWORD"'],
+  [["app", "--api-key", "a b", "--token=c"], 'app --api-key "$API_KEY" --token="$TOKEN"'],
+  [["pg://u:made@h", "pg://u:up@h"], 'pg://u:"$PASSWORD"@h pg://u:"$PASSWORD_2"@h'],
+  [["--load", "psql password=made user=u"], `--load 'psql password='"$PASSWORD"' user=u'`],
+  [["--load", "PGPASSWORD=made psql"], `--load PGPASSWORD="$PGPASSWORD"' psql'`],
+  [["--load", "PGPASSWORD=$PW psql"], "--load 'PGPASSWORD=$PW psql'"],
+  [["mysql", "-pmade", "shop"], 'mysql -p"$PASSWORD" shop'],
+  [["--env", "DB_PASSWORD=exported"], '--env DB_PASSWORD="$MY_SECRET"'],
+  [["--set", "token=3", "PASSWORD_FILE=/a", "--no-password", "db"], "--set token=3 PASSWORD_FILE=/a --no-password db"],
+  [["-e", "token = process.env.T"], "-e 'token = process.env.T'"],
+])("a secret in %j becomes a variable", (given, expected) => {
+  vi.stubEnv("MY_SECRET", "exported")
+  const line = formatCommandLine("q", ...given)
+  vi.unstubAllEnvs()
+  expect(line).toBe(`q ${expected}`)
 })
 
 /** Splits a command line by the rules that Microsoft documents for `CommandLineToArgvW`. */

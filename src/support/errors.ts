@@ -1,6 +1,9 @@
+import { maskSecrets } from "./secrets/known.ts"
+
 /**
  * The values of `QuorateError.code`, which the command line maps to exit codes. `MEMORY` means that memory ran out, `TIME`
- * that a user's code went on long after the budget, and `UNREACHABLE` that a server cannot be reached. The others mean invalid input.
+ * that a user's code went on long after the budget, `UNREACHABLE` that a server cannot be reached, and `UNWRITABLE` that an
+ * output cannot be written. The others mean invalid input.
  */
 export const errorCodes = [
   "USAGE",
@@ -18,6 +21,7 @@ export const errorCodes = [
   "TIME",
   "UNREACHABLE",
   "BAD_ADAPTER",
+  "UNWRITABLE",
 ] as const
 
 export type ErrorCode = (typeof errorCodes)[number]
@@ -30,18 +34,21 @@ export interface ErrorDetails {
   readonly hasNextStep?: boolean
 }
 
-/** An error in the input or in a model. Its message says where the error is and what to do. */
+/** An error in the input or in a model. Its message says where the error is and what to do, and has no secret. */
 export class QuorateError extends Error {
   readonly code: ErrorCode
   declare readonly details?: ErrorDetails
 
   constructor(code: ErrorCode, message: string, options?: ErrorOptions & { readonly details?: ErrorDetails }) {
-    super(message, options)
+    super(maskSecrets(message), options)
     this.name = "QuorateError"
     this.code = code
     if (options?.details !== undefined) this.details = options.details
   }
 }
+
+/** What to do with a file whose format has a higher number than this version knows. */
+export const upgradeAdvice = "A newer version of Quorate wrote this file. Upgrade Quorate to open it"
 
 /** Ends the work of a search from within a call of the model's code, which is not to blame. */
 export class SearchInterruption extends Error {}

@@ -1,3 +1,6 @@
+import { findSecretsInValue } from "./secrets/find.ts"
+import { rememberSecrets } from "./secrets/known.ts"
+
 interface Setting {
   readonly file: string
   readonly line: number
@@ -38,6 +41,7 @@ export function parseJavaProperties(text: string, file: string): readonly Settin
     while (end < entry.length && !/[\s=:]/.test(entry.charAt(end))) end += entry[end] === "\\" ? 2 : 1
     const name = unescapeProperty(entry.slice(0, end))
     const value = unescapeProperty(entry.slice(end).trimStart().replace(/^[=:]/, "")).trim()
+    rememberSecrets(findSecretsInValue(name, value))
     if (name !== "") settings.set(name, { name, value, file, line })
   }
   return [...settings.values()]

@@ -3,11 +3,14 @@
  * mean …?". `validateData` returns the problems, `checkOptions` throws them for the options of a library function, and
  * `checkDocument` throws them with their lines and columns in a YAML file.
  */
+
 import type * as z from "zod"
 import type { ErrorCode } from "./errors.ts"
 import { findNearest, formatSuggestion } from "./nearest.ts"
 import { OptionError } from "./option-error.ts"
 import { type DataPath, formatPath, type InputProblem, inputError } from "./problem.ts"
+import { findSecretsInData } from "./secrets/find.ts"
+import { rememberSecrets } from "./secrets/known.ts"
 import { choicesAt, describeExpected, describeFound, keysAt, type SchemaShape, shapeOf, shapesAt } from "./shape.ts"
 import type { SpecDocument } from "./yaml/document.ts"
 
@@ -39,8 +42,10 @@ export function validateData<T>(
 }
 
 /** The issues of a failed parse, in our words. */
-export const describeIssues = ({ issues }: z.ZodError, given: ValidationContext): readonly ValidationIssue[] =>
-  deduplicate(issues.slice(0, issuesMax).flatMap((issue) => describeIssue(issue, [], given)))
+export function describeIssues({ issues }: z.ZodError, given: ValidationContext): readonly ValidationIssue[] {
+  rememberSecrets(findSecretsInData(given.data))
+  return deduplicate(issues.slice(0, issuesMax).flatMap((issue) => describeIssue(issue, [], given)))
+}
 
 /** Throws all that is wrong with the options of a library function. */
 export function checkOptions(schema: z.ZodType, options: unknown): void {

@@ -49,9 +49,9 @@ test("a library that only promotes learners is not blamed", async () => {
 
 test("a replay is undecided once the adapter has dropped the claim that it violated", async () => {
   const buggy = productionAdapter("pre-vote-raises-term")
-  const replay = (await testImplementation(buggy, { nodes: 3, shrinkRuns: 0 })).difference?.file
-  const { verdict, notes } = await testImplementation({ ...buggy, preVote: false }, { replay, runs: 1 })
-  expect([verdict, notes.join()]).toEqual(["undecided", expect.stringContaining("only if the adapter has preVote")])
+  const replay = (await testImplementation(buggy, { nodes: 3, shrinkRuns: 0 })).violations[0]?.file
+  const { verdict, doubts } = await testImplementation({ ...buggy, preVote: false }, { replay, runs: 1 })
+  expect([verdict, doubts[0]?.says]).toEqual(["undecided", expect.stringContaining("only if the adapter has preVote")])
 })
 
 test("a custom step that is not declared is an error", async () => {

@@ -38,7 +38,9 @@ test("a queue keeps its order, and loses items only in a crash", async () => {
 })
 
 test("a counterexample shows what waits in a held queue, and what a crash loses", async () => {
-  const { difference } = await replayEvents(productionAdapter("apply-before-sync"), 1, [
+  const {
+    violations: [difference],
+  } = await replayEvents(productionAdapter("apply-before-sync"), 1, [
     { op: "elect", node: 1, peers: [] },
     { op: "hold", node: 1, peers: [], queue: "disk" },
     { op: "write", node: 1, peers: [], count: 2 },
@@ -70,7 +72,9 @@ test("a custom step comes at its role, with another node as its target", async (
     }))
   const { verdict, operations } = await testImplementation(stepping(), { runs: 40 })
   expect([verdict, (operations.poke ?? 0) > 20, (operations.report ?? 0) > 20]).toEqual(["passed", true, true])
-  const { difference } = await testImplementation(stepping("report"), few)
+  const {
+    violations: [difference],
+  } = await testImplementation(stepping("report"), few)
   expect(difference?.timeline.at(-1)?.event).toMatch(/^Node \d takes the step report for node \d\.$/)
   expect((await testImplementation(raft, { replay: difference?.file })).text).toMatch(
     /^\? .*needs the custom step report/s,

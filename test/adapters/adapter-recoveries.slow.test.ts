@@ -19,7 +19,7 @@ describe("a recovery finishes reads", () => {
     const hanging = changeNodes(raft, (node) => ({
       read: (respond) => statusOf(node).epoch < 2 && node.read?.(respond),
     }))
-    expect((await testImplementation(hanging, few)).difference?.rule).toBe("reads-finish")
+    expect((await testImplementation(hanging, few)).violations[0]?.rule).toBe("reads-finish")
   })
 
   test("also beside other reads", async () => {
@@ -32,7 +32,7 @@ describe("a recovery finishes reads", () => {
         },
       }
     })
-    expect((await replayEvents(lastOnly, 3, reads)).difference?.detail).toContain("leader 1 has not returned values")
+    expect((await replayEvents(lastOnly, 3, reads)).violations[0]?.detail).toContain("leader 1 has not returned values")
   })
 
   test("at followers only if they are known to serve them", async () => {
@@ -41,13 +41,17 @@ describe("a recovery finishes reads", () => {
     }))
     expect((await replayEvents(silent, 3, reads)).verdict).toBe("passed")
     expect((await replayEvents({ ...raft, followerReads: true }, 3, reads)).verdict).toBe("passed")
-    const { difference } = await replayEvents({ ...silent, followerReads: true }, 3, reads)
+    const {
+      violations: [difference],
+    } = await replayEvents({ ...silent, followerReads: true }, 3, reads)
     expect(difference?.detail).toContain("follower 2 has not returned values")
     const onlyTwo = changeNodes(silent, (node, { id }) => ({
       read: (respond) =>
         id === 2 && statusOf(node).committed.length > 0 ? respond(statusOf(node).committed) : node.read?.(respond),
     }))
-    expect((await replayEvents(onlyTwo, 3, reads)).difference?.detail).toContain("follower 3 has not returned values")
+    expect((await replayEvents(onlyTwo, 3, reads)).violations[0]?.detail).toContain(
+      "follower 3 has not returned values",
+    )
   })
 })
 
@@ -76,7 +80,7 @@ test.each([
 ] as const)("%s that never takes effect violates %s", async (op, rule) => {
   const events = [elect, { ...recover, finishes: [op] }]
   const ignoring = changeNodes(production, () => ({ [op]() {} }))
-  expect((await replayEvents(ignoring, 3, events)).difference?.rule).toBe(rule)
+  expect((await replayEvents(ignoring, 3, events)).violations[0]?.rule).toBe(rule)
   expect(await replayEvents(production, 3, events)).toMatchObject({ verdict: "passed", notes: [] })
 })
 
@@ -112,7 +116,9 @@ describe("while a leader only sends", () => {
   })
 
   test("a library stalls that wrongly claims check-quorum, and without the claim the pass says what is left out", async () => {
-    const { difference } = await testImplementation(
+    const {
+      violations: [difference],
+    } = await testImplementation(
       { ...sticky, checkQuorum: true },
       { shrinkRuns: 100, skipRules: ["isolated-leader-steps-down"] },
     )
@@ -124,7 +130,9 @@ describe("while a leader only sends", () => {
 
   test("it must step down, even if the others go on", async () => {
     const cutOff = [elect, { ...deaf[1], cut: [...deaf[1].cut, [1, 2], [1, 3]] }] as const
-    const { difference } = await replayEvents({ ...raft, checkQuorum: true }, 3, cutOff)
+    const {
+      violations: [difference],
+    } = await replayEvents({ ...raft, checkQuorum: true }, 3, cutOff)
     expect(difference?.rule).toBe("isolated-leader-steps-down")
     for (const events of [deaf, cutOff]) expect((await replayEvents(production, 3, events)).verdict).toBe("passed")
   })
@@ -152,10 +160,13 @@ test("a stall gives way to the write that it has lost", async () => {
     }
   })
   const options = { nodes: 3, seed: 3 }
-  expect((await testImplementation(stubborn, { ...options, shrinkRuns: 0 })).difference?.rule).toMatch(
+  expect((await testImplementation(stubborn, { ...options, shrinkRuns: 0 })).violations[0]?.rule).toMatch(
     /catches-up|acknowledges/,
   )
-  const { difference, notes } = await testImplementation(stubborn, { ...options, shrinkRuns: 300 })
+  const {
+    violations: [difference],
+    notes,
+  } = await testImplementation(stubborn, { ...options, shrinkRuns: 300 })
   expect(difference?.rule).toMatch(/acknowledged-writes-survive|committed-logs-agree/)
   expect(notes).toContainEqual(expect.stringContaining("first found a stall"))
 })
@@ -168,7 +179,10 @@ test("a stall shrinks in fewer steps than a passing check takes", async () => {
       return node.status()
     },
   }))
-  const { difference, notes } = await testImplementation(counting)
+  const {
+    violations: [difference],
+    notes,
+  } = await testImplementation(counting)
   expect([difference?.run.events.length, notes.join().includes("ended early")]).toEqual([1, false])
   expect(steps).toBeLessThan(100_000)
 })

@@ -30,7 +30,9 @@ const echoing = (first: number, fanOut: number, generations: number): NodeAdapte
 
 describe("in a recovery", () => {
   test("a flood is named with its type and its backlog", async () => {
-    const { difference } = await replayEvents(echoing(1, 50, Number.POSITIVE_INFINITY), 3, [recovery])
+    const {
+      violations: [difference],
+    } = await replayEvents(echoing(1, 50, Number.POSITIVE_INFINITY), 3, [recovery])
     expect(difference?.rule).toBe("no-flood")
     expect(difference?.detail).toMatch(/^The nodes flood each other with echo\. .* \d{3},\d{3} are still under way/)
   })
@@ -38,7 +40,7 @@ describe("in a recovery", () => {
   test("a flood that an earlier event has begun goes on, and a run that leaves it delayed says so", async () => {
     const adapter = echoing(300, 20, Number.POSITIVE_INFINITY)
     const start = { op: "wait", node: 2, peers: [1] } as const
-    expect((await replayEvents(adapter, 3, [start, recovery])).difference?.rule).toBe("no-flood")
+    expect((await replayEvents(adapter, 3, [start, recovery])).violations[0]?.rule).toBe("no-flood")
     expect((await replayEvents(adapter, 3, [start])).notes).toEqual([
       expect.stringContaining("whether they are a flood"),
     ])

@@ -60,7 +60,7 @@ const wait = { op: "wait", node: 1, peers: [2, 3], count: 4 } as const
 const recover = { op: "recover", node: 1, peers: [2, 3] } as const
 
 test("a voter that commits, but keeps other voters than its leader, violates voters-agree", async () => {
-  expect((await replay(fetching({ staleVoters: true }), 2, add, recover)).difference).toMatchObject({
+  expect((await replay(fetching({ staleVoters: true }), 2, add, recover)).violations[0]).toMatchObject({
     rule: "voters-agree",
     detail: "Node 2 commits new writes, but still has the voters [1,2]. Its leader 1 has the voters [1,2,3].",
   })
@@ -75,7 +75,7 @@ test("a voter may learn of a change late, and a removed node never", async () =>
 
 test("a replay that ends with different voters fails only if they stay different", async () => {
   const stale = await replay(fetching({ staleVoters: true }), 2, add)
-  expect(stale.difference?.run.events.map(({ op }) => op)).toEqual(["addVoter", "recover"])
+  expect(stale.violations[0]?.run.events.map(({ op }) => op)).toEqual(["addVoter", "recover"])
   expect(stale.text).toContain("a recovery was added")
   expect(await replay(fetching(), 2, add)).toMatchObject({ verdict: "passed", notes: [] })
 })
@@ -91,12 +91,10 @@ test("a new voter is added only with time to catch up, which a replay gives if t
 })
 
 test("a run without catchUp that fails shows its own failure", async () => {
-  const { difference, notes } = await replay(
-    fetching(),
-    3,
-    { ...add, target: 4, catchUp: undefined },
-    { ...recover, node: 2, peers: [3, 4] },
-  )
+  const {
+    violations: [difference],
+    notes,
+  } = await replay(fetching(), 3, { ...add, target: 4, catchUp: undefined }, { ...recover, node: 2, peers: [3, 4] })
   expect(difference?.timeline[1]?.event).toBe("Node 1 is asked to add voter 4.")
   expect(notes).toEqual([])
 })

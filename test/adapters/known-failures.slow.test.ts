@@ -64,6 +64,7 @@ test("a run goes on past a known failure of a node, and the report counts it", a
   const report = await testImplementation(adapter, { ...few, known })
   const [{ runs = 0, cutShort = 0 } = {}] = report.known ?? []
   expect(report).toMatchObject({ verdict: "passed", cutShort, known: [{ file: known, rule: "no-node-fails" }] })
+  expect(report.tolerated).toMatchObject([{ property: "no-node-fails", because: "accepted", file: known }])
   expect(cutShort).toBeLessThan(runs)
   expect(report.text).toMatch(/^✓ passed: only known failures.*read.json +no-node-fails +hit in \d+ runs/s)
 })
@@ -71,9 +72,11 @@ test("a run goes on past a known failure of a node, and the report counts it", a
 test("a known failure hides no other failure of a node, and the new run replays on its own", async () => {
   const known = await save("read.json", changing([failsAtRead]))
   const both = changing([failsAtRead, failsAtLateWrite])
-  const { difference } = await testImplementation(both, { ...few, known })
+  const {
+    violations: [difference],
+  } = await testImplementation(both, { ...few, known })
   expect(difference?.detail).toContain("no room for 13")
-  expect((await testImplementation(both, { replay: difference?.file })).difference?.detail).toBe(difference?.detail)
+  expect((await testImplementation(both, { replay: difference?.file })).violations[0]?.detail).toBe(difference?.detail)
 })
 
 test("shrinking keeps the failure, although another one has a shorter run", async () => {
@@ -84,15 +87,15 @@ test("shrinking keeps the failure, although another one has a shorter run", asyn
     },
   })
   const adapter = changing([failsAtLateWrite, failsAtEarlyWrite])
-  expect((await testImplementation(adapter, { ...few, shrinkRuns: 0 })).difference?.detail).toContain("no room")
-  expect((await testImplementation(adapter, few)).difference?.detail).toContain("no room")
+  expect((await testImplementation(adapter, { ...few, shrinkRuns: 0 })).violations[0]?.detail).toContain("no room")
+  expect((await testImplementation(adapter, few)).violations[0]?.detail).toContain("no room")
 })
 
 test("two bugs with the same message are told apart by the faults that they need", async () => {
   const ofSnapshot = await save("alike/snapshot.json", changing([corruptsAt("snapshot")]))
   const both = changing([corruptsAt("snapshot"), corruptsAt("crash")])
   const found = await testImplementation(both, { ...few, known: ofSnapshot, save: join(root, "alike/crash.json") })
-  expect(found.difference?.run.events.map(({ op }) => op)).toEqual(["crash"])
+  expect(found.violations[0]?.run.events.map(({ op }) => op)).toEqual(["crash"])
   expect(found.notes).toEqual([expect.stringContaining("fails in the same way, but with a snapshot")])
   // Nearly every long run has a snapshot or a crash, and would be cut short.
   expect((await testImplementation(both, { ...few, depth: 12, known: join(root, "alike") })).verdict).toBe("passed")
@@ -112,7 +115,10 @@ test("a bug that needs a snapshot is not hidden by one that needs less", async (
     }
   }
   const known = await save("crash.json", changing([(node, host) => ({ ...needsBoth(node, host), snapshot() {} })]))
-  const { difference, notes } = await testImplementation(changing([needsBoth]), { runs: 30, known })
+  const {
+    violations: [difference],
+    notes,
+  } = await testImplementation(changing([needsBoth]), { runs: 30, known })
   expect(difference?.run.events.map(({ op }) => op)).toEqual(["snapshot", "crash"])
   expect(notes).toEqual([expect.stringContaining("but without a snapshot")])
 })

@@ -39,7 +39,7 @@ test("an ordered link loses messages only with its connection, and never reorder
       }
     },
   }
-  expect((await testImplementation(numbering, few)).difference?.detail).toContain("out of order")
+  expect((await testImplementation(numbering, few)).violations[0]?.detail).toContain("out of order")
   const { text } = await testImplementation({ ...numbering, orderedLinks: true }, { runs: 50 })
   expect(text).toMatch(/^✓.*reconnect\s+\d.*Ruled out by the adapter: reordered/s)
   expect((await testImplementation({ ...raftAdapter("figure-8"), orderedLinks: true })).verdict).toBe("violated")
@@ -61,7 +61,9 @@ test("synchronized clocks never drift apart", async () => {
 })
 
 test("a cluster that never acknowledges stalls, and reads that never finish are named", async () => {
-  const { difference } = await testImplementation(
+  const {
+    violations: [difference],
+  } = await testImplementation(
     changing(() => ({ write() {} })),
     few,
   )
@@ -148,7 +150,10 @@ describe("in an idle cluster", () => {
         tick: () => (busyTicks-- > 0 || (node.status() as NodeStatus).role !== "leader") && node.tick(),
       }
     })
-    const { difference, text } = await testImplementation(silent, { runs: 20, shrinkRuns: 50 })
+    const {
+      violations: [difference],
+      text,
+    } = await testImplementation(silent, { runs: 20, shrinkRuns: 50 })
     expect([difference?.rule, text]).toEqual(["leader-stays", expect.stringContaining("--skip-rule")])
     const skipping = await testImplementation(silent, { runs: 20, skipRules: ["leader-stays"] })
     expect(skipping.text).toMatch(/^✓ passed: .*, without leader-stays\n/)
@@ -168,7 +173,10 @@ describe("in an idle cluster", () => {
             ),
         }),
     }
-    const { difference, text } = await testImplementation(lazy, { ...few, shrinkRuns: 20 })
+    const {
+      violations: [difference],
+      text,
+    } = await testImplementation(lazy, { ...few, shrinkRuns: 20 })
     expect([difference?.rule, text]).toEqual(["every-node-catches-up", expect.stringContaining("commitsWithNextWrite")])
     expect((await testImplementation({ ...lazy, commitsWithNextWrite: true }, few)).verdict).toBe("passed")
   })
@@ -176,7 +184,7 @@ describe("in an idle cluster", () => {
 
 test("a skipped safety rule ends no run, and an unknown one is refused", async () => {
   const oneEpoch = changing((node) => ({ status: () => ({ ...node.status(), epoch: 1 }) }))
-  expect((await testImplementation(oneEpoch, few)).difference?.rule).toBe("one-leader-per-epoch")
+  expect((await testImplementation(oneEpoch, few)).violations[0]?.rule).toBe("one-leader-per-epoch")
   const report = await testImplementation(oneEpoch, { ...few, skipRules: ["one-leader-per-epoch", "leader-stays"] })
   expect(report).toMatchObject({ verdict: "passed", skippedRules: ["one-leader-per-epoch", "leader-stays"] })
   await expect(testImplementation(raft, { skipRules: ["leader-stay"] })).rejects.toThrow("leader-stays")

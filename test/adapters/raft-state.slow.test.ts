@@ -18,7 +18,9 @@ test.each<[Bug, string]>([
   ["snapshot-wrong-term", "logs-match"],
   ["vote-any-log", "leader-has-committed-entries"],
 ])("%s violates %s within 30 runs", async (bug, rule) => {
-  const { difference } = await testImplementation(raftAdapter(bug), { ...unshrunk, runs: 10 })
+  const {
+    violations: [difference],
+  } = await testImplementation(raftAdapter(bug), { ...unshrunk, runs: 10 })
   expect(difference?.rule).toBe(rule)
 })
 

@@ -54,7 +54,6 @@ test("the newest profiles have the current values", () => {
 
 /** Older values that no history names, each with the reason. */
 const withoutHistory = {
-  "kafka.becomeFollower=missedEpoch": "only 2.0.1 has it, and a history changes at the first release of a line",
   "kafka.formerRegistration=counted": "it ended before 0.8.0 (KAFKA-992)",
   "kafka.topicExpansion=writtenWithoutId": "it takes a tool from before 2.8 with newer brokers (KAFKA-14190)",
   "zookeeper.electionConnections=toWildcard": "it takes 0.0.0.0 as a server's address (ZOOKEEPER-2164)",

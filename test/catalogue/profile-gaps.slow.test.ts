@@ -79,14 +79,13 @@ test("a release has the same old rules with KRaft as with ZooKeeper, except thos
   ])
 })
 
-test("a release between two profiles names the bugs that began after the first", () => {
-  const replay = (...args: string[]) =>
-    quorate(packageRoot, ["replay", ...args], {}, toyDemonstration, systems).out.replace(/\s+/g, " ")
-  const lacking = "kafka.epochRecovery=withoutEpochZero"
-  expect(replay("KAFKA-10432", "--set", "kafka.profile=2.2")).toContain(
-    `lacks these rules of the release: ${lacking} (KAFKA-10432)`,
-  )
-  expect(replay("KAFKA-10432", "--set", "kafka.profile=2.2", "--set", lacking)).toContain("✗")
-  expect(replay("KAFKA-10432", "--set", "kafka.profile=2.0.1")).not.toContain("lacks these rules")
-  expect(replay("reopened-transaction", "--set", "kafka.profile=3.1")).toContain("✗")
+test.each([
+  ["KAFKA-10432", "2.0.1", 0],
+  ["KAFKA-10432", "2.2", 1],
+  ["KAFKA-10432", "2.6.0", 1],
+  ["KAFKA-10432", "2.6.1", 0],
+  ["reopened-transaction", "3.1", 1],
+])("a release without a profile file has its own rules: replay %s in %s exits with %i", (bug, release, code) => {
+  const args = ["replay", bug, "--set", `kafka.profile=${release}`]
+  expect(quorate(packageRoot, args, {}, toyDemonstration, systems).code).toBe(code)
 })

@@ -18,7 +18,7 @@ produce({ list: [1] }, (draft) => {
   assert.deepEqual([isDraft(draft), quorate.current(draft)], [true, { list: [1] }])
 })
 
-const runs = quorate.clusterRuns({ model: "kraft" })
+const runs = quorate.clusterRuns({ extends: "recommended" })
 assert.ok(runs instanceof fc.Arbitrary)
 fc.configureGlobal({ seed: 7 })
 try {

@@ -9,7 +9,7 @@ module.exports = async function tour(quorate, serve) {
     const port = Number(cluster.brokers[0].split(":")[1])
     await assert.rejects(serve.startCluster({ port }), /another program has that port/)
     const report = await quorate.testServer(cluster.url, { runs: 2, features: ["produce"], allowShared: true })
-    assert.deepEqual([...report.divergences], [])
+    assert.deepEqual([...report.violations, ...report.tolerated], [])
     assert.match((await cluster.listen("SSL")).ca, /BEGIN CERTIFICATE/)
     cluster.crash(1)
     assert.equal(cluster.status().brokers[1], "down")

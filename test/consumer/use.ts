@@ -59,8 +59,8 @@ export function wrong(): void {
 }
 
 /** Only compiled, because it needs a server. */
-export const acceptAll = ({ url, divergences }: TestReport): Promise<TestReport> =>
-  assertServer(url, { known: divergences.map(({ id }) => id) })
+export const acceptAll = ({ url, violations }: TestReport): Promise<TestReport> =>
+  assertServer(url, { known: violations.map(({ id }) => id) })
 
 assertModel(model, [cannotFall])
 const verdict: Verdict = explore(model, [cannotFall], { runs: 5 }).verdict

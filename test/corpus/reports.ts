@@ -36,8 +36,8 @@ export function testReports(portion: Portion): void {
       const { out, err } = quorate(packageRoot, words, {}, toyDemonstration, systems)
       expect(out, err).not.toBe("")
       const found = JSON.parse(out)
-      expect(found.verdict).toBe(verdict)
-      if (steps !== undefined) expect((found.violation ?? found.reached).length).toBe(steps)
+      expect(verdict === found.outcome ? found.outcome : found.verdict).toBe(verdict)
+      if (steps !== undefined) expect((found.violations[0] ?? found.reached).length).toBe(steps)
     },
   )
 }

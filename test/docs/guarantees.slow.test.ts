@@ -15,8 +15,8 @@ test("the guarantees have examples", () => {
 
 test.each(examples)("an example has the result that its comment names: %s", (text) => {
   const file = fileIn(toyRoot(), "example.yaml", text)
-  const { outcome, lost } = JSON.parse(
+  const { verdict, lost } = JSON.parse(
     quorate(packageRoot, ["replay", file, "--json"], {}, toyDemonstration, systems).out,
   )
-  expect([outcome, lost.length > 0]).toEqual([/# (\S+)/.exec(text)?.[1], outcome !== "passed"])
+  expect([verdict, lost.length > 0]).toEqual([/# (\S+)/.exec(text)?.[1], verdict !== "passed"])
 })

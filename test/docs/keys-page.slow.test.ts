@@ -10,18 +10,26 @@ import { quoted, tableRows } from "../helpers/markdown.ts"
 import { fileIn, toyRoot } from "../helpers/toy-io.ts"
 
 const rows = tableRows(readFileSync(join(packageRoot, "docs/guides/scenarios.md"), "utf8"), "Key").map(
-  ([key, models, standard, kafkaName, kafkaDefault = ""]) => ({
+  ([key, models, standard, kafkaName]) => ({
     key: quoted(key)[0] ?? "",
     models: quoted(models),
     standard: quoted(standard).map((text) => parse(text))[0],
     kafkaName: quoted(kafkaName)[0],
-    kafkaDefault,
   }),
 )
 
 const valueIn = (model: string, key: string, config: object = {}): unknown => {
   const file = fileIn(toyRoot(), "keys.yaml", JSON.stringify({ model, about: "Keys", config }))
   return partAt(readScenario(file, systems).config, key.split("."))
+}
+
+/** For each of Kafka's names, a value that is not its default. */
+const otherValues: Readonly<Record<string, unknown>> = {
+  "default.replication.factor": 3,
+  "min.insync.replicas": 2,
+  "unclean.leader.election.enable": true,
+  acks: 1,
+  "enable.idempotence": false,
 }
 
 test("docs/guides/scenarios.md has twelve keys", () => {
@@ -38,9 +46,8 @@ describe.each(["kraft", "cluster"])("in %s", (model) => {
   })
 
   test.each(rows.filter(({ kafkaName }) => kafkaName))("$kafkaName sets $key", (row) => {
-    const { key, kafkaName = "", kafkaDefault, standard } = row
-    // Where the two defaults agree, only the other value shows an effect.
-    const value = kafkaDefault === "false" || parse(kafkaDefault)
+    const { key, kafkaName = "", standard } = row
+    const value = otherValues[kafkaName]
     expect(valueIn(model, key, { kafka: { [kafkaName]: value, topics: { orders: {} } } })).not.toEqual(standard)
     expect(valueIn(model, key, { kafka: { topics: { orders: {} } } })).toEqual(standard)
   })

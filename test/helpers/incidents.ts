@@ -18,9 +18,16 @@ export interface GeneratedIncident {
 /** Any `--set` lets a run skip its impossible events, so that generated ones go on to their end. */
 const skipping = [parseOverride("inFlight=either")]
 
-/** Runs an incident that is given as data, or as YAML. */
+/** An incident or a setup of Kafka whose omitted settings have the recommended values. Any other file stays as it is. */
+export function recommended<T extends object>(file: T): T {
+  const { model, steps, baseline } = file as Readonly<Record<string, unknown>>
+  const isKafka = model === "kraft" || model === "cluster"
+  return isKafka && steps === undefined && baseline === undefined ? { extends: "recommended", ...file } : file
+}
+
+/** Runs an incident that is given as YAML, or as data on the recommended cluster. */
 export const load = (file: object | string, overrides = skipping): IncidentTrace =>
-  loadIncident(parseText(typeof file === "string" ? file : JSON.stringify(file), "incident.yaml"), {
+  loadIncident(parseText(typeof file === "string" ? file : JSON.stringify(recommended(file)), "incident.yaml"), {
     systems,
     overrides,
     root: packageRoot,
@@ -119,6 +126,7 @@ export function incidentsOf(model: DrivenModelName): fc.Arbitrary<GeneratedIncid
   return fc.integer({ min: 2, max: 4 }).chain((brokers) => {
     const kafka = fc.record({
       brokers: fc.constant(brokers),
+      topics: fc.constant(["orders"]),
       profile,
       "default.replication.factor": fc.integer({ min: 2, max: Math.min(brokers, 3) }),
       "min.insync.replicas": upTo(2),

@@ -1,8 +1,11 @@
+import { formatJunit } from "../../src/cli/print/junit-report.ts"
 import { renderPage } from "../../src/cli/print/page-text.ts"
-import { formatJunit } from "../../src/cli/test/junit.ts"
+import { toJunitInput } from "../../src/cli/test/junit.ts"
 import { createTestPage } from "../../src/cli/test/page.ts"
 import type { Divergence, TestReport } from "../../src/commands/test/report.ts"
+import { decideTest, type PhaseResults } from "../../src/commands/test/verdict.ts"
 import type { StrictRule } from "../../src/oracle/strict/core/rule.ts"
+import type { Report } from "../../src/report/report.ts"
 
 const rule = (name: string, kind: StrictRule["kind"], says: string): StrictRule => ({
   name,
@@ -42,12 +45,11 @@ export const difference: Divergence = {
   isKnown: false,
 }
 
-/** The report of a test of a live server, with a feature of each status but `not checked`. */
-export const someReport: TestReport = {
+/** A test of a live server, with a feature of each status but `not checked`. */
+const someTest: PhaseResults & Omit<TestReport, keyof Report> = {
   system: "kafka",
   url: "kafka://localhost:9092",
   server: "1 broker",
-  verdict: "violated",
   seed: 1,
   runs: 400,
   requests: 12_345,
@@ -77,18 +79,24 @@ export const someReport: TestReport = {
   ],
   notSeen: [],
   leftovers: [],
-  notes: [],
+}
+
+export type ReportChanges = Partial<PhaseResults & TestReport>
+
+export function reportWith(changes: ReportChanges): TestReport {
+  const { divergences, ...rest } = { ...someTest, ...changes }
+  return { ...decideTest({ ...rest, divergences }, []), ...rest }
 }
 
 export const htmlOf = (report: TestReport): string => renderPage(createTestPage({ report }))
 
-export const xmlOf = (changes: Partial<TestReport>): string => formatJunit({ report: { ...someReport, ...changes } })
+export const xmlOf = (changes: ReportChanges): string =>
+  formatJunit("quorate test", [toJunitInput({ report: reportWith(changes) })])
 
 /** What a server may send to break out of XML, HTML, YAML or a terminal. */
 export const nastyText = '</failure>]]><script>alert("&")</script>\n- id: x\r\u001b[2J\u0000\u0085\ud800\uffff\u202e'
 
-export const nastyReport: TestReport = {
-  ...someReport,
+export const nastyReport = reportWith({
   divergences: [{ ...brokenGuarantee, lines: [{ request: nastyText, answer: nastyText }], expected: nastyText }],
   leftovers: [nastyText],
-}
+})

@@ -8,7 +8,9 @@ about: One partition, one record, one crash
 otherBudgets: 0
 config:
   kraft: { grain: log }
-  kafka: { acks: all, consumer: idle, topics: { orders: { partitions: 1 } } }
+  kafka:
+    { acks: all, consumer: idle, producer: givesUp, produceRequests: 1, autoLeaderRebalance: false,
+      topics: { orders: { replicationFactor: 3, minInsyncReplicas: 2 } } }
   start: settled
   prompt: [clients, control, checkpoints]
   budgets: { records: 1, brokerCrashes: 1 }

@@ -159,7 +159,7 @@ export const writtenSettings = (model: SettingsModel, mayContradict: boolean): f
       model === "zookeeper" ? fc.constant(null) : fc.option(writeTopics(mayContradict), { freq: 2 }),
     )
     .chain(([settings, topics]) => {
-      const names = ["orders", topics === null ? "payments" : "audit"]
+      const names = topics === null ? ["orders"] : ["orders", "audit"]
       const meant = Object.entries(settings.meant).flatMap(([path, value]) =>
         names.map((name) => [path.replace("*", name), value]),
       )

@@ -5,8 +5,8 @@ import { describe, expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
 import { openCheckpointFile } from "../../src/cli/process/checkpoint-file.ts"
 import { readSaved } from "../../src/commands/chaos/options/saved.ts"
-import { resolveSearchIdentity } from "../../src/commands/check/saved-search.ts"
-import { exhaustive } from "../../src/engine/index.ts"
+import type { CheckpointReader } from "../../src/engine/exhaustive/checkpoint-header.ts"
+import { exhaustive, readKnownStates } from "../../src/engine/index.ts"
 import { readScenario } from "../../src/formats/spec/scenario.ts"
 import { judgeTrace } from "../../src/formats/trace/judge.ts"
 import { readTrace } from "../../src/formats/trace/read.ts"
@@ -38,7 +38,7 @@ describe("what version 0.1.0 wrote still opens", () => {
     const scenario = readScenario(released("ensemble.yaml"), systems)
     const load = () => openCheckpointFile(released("ensemble.search"), Number.POSITIVE_INFINITY, () => 0).load
     const report = exhaustive(scenario.model, scenario.properties, {
-      of: resolveSearchIdentity(scenario, load()),
+      of: readKnownStates(load() as CheckpointReader).of,
       checkpoint: { isDue: () => false, save: () => undefined, load: load() },
     })
     expect(report).toMatchObject({ verdict: "holds", states: { distinct: 4_722, generated: 11_211 }, depth: 21 })
@@ -110,13 +110,19 @@ describe("what commit f1ddde7a wrote about a KRaft quorum still opens", () => {
 })
 
 test.each([
-  ["unclean-election", "violated", ["r1"]],
-  ["payments", "passed", []],
-  ["steps-and-lists", "allowed-loss", ["r1"]],
-  ["ensemble", "violated", ["1:4"]],
-])("the incident %s is %s, as commit 2ef1c5aa said", (name, outcome, lost) => {
-  const { out } = quorate(packageRoot, ["replay", released(`2ef1c5aa/${name}.yaml`), "--json"], {}, undefined, systems)
-  expect(JSON.parse(out)).toMatchObject({ outcome, lost: lost.map((record) => ({ record })) })
+  ["unclean-election", ["r1"]],
+  ["payments", []],
+  ["steps-and-lists", ["r1"]],
+  ["ensemble", ["1:4"]],
+])("with three replicas, the incident %s loses %j, as commit 2ef1c5aa said", (name, lost) => {
+  // People wrote these files, so they get Kafka's defaults for what they omit.
+  const stated = ["payments", "steps-and-lists"].includes(name) ? ["--set", "kafka.default.replication.factor=3"] : []
+  const words = ["replay", released(`2ef1c5aa/${name}.yaml`), "--json", ...stated]
+  const { out } = quorate(packageRoot, words, {}, undefined, systems)
+  expect(JSON.parse(out)).toMatchObject({
+    verdict: lost.length > 0 ? "violated" : "passed",
+    lost: lost.map((record) => ({ record })),
+  })
 })
 
 describe("what commit 2ef1c5aa wrote about the controller with ZooKeeper still opens", () => {
@@ -129,10 +135,10 @@ describe("what commit 2ef1c5aa wrote about the controller with ZooKeeper still o
   })
 
   test.each(["KAFKA-14144", "undone-reassignment"])(
-    "the recovery of %s rested on a mistake, as the upgrade notes say",
+    "the recovery of %s rested on a mistake, as the changelog says",
     (name) => {
       expect(judgeTrace(read(name))).toEqual({ kind: "fixed", leftOut: [] })
-      expect(readFileSync(join(packageRoot, "docs/guides/upgrading.md"), "utf8")).toContain(`\`${name}\``)
+      expect(readFileSync(join(packageRoot, "CHANGELOG.md"), "utf8")).toContain(`\`${name}\``)
     },
   )
 })
@@ -144,13 +150,14 @@ test("a trace of commit 516787bd still violates its property, without a follower
 })
 
 test.each([
-  ["kafka.ndjson", "allowed", undefined],
-  ["kafka-changed.ndjson.gz", "violated", 12],
-  ["zookeeper.ndjson", "allowed", undefined],
+  ["kafka.ndjson", "passed", undefined],
+  // Its impossible response follows requests that cannot be read, and that may explain it.
+  ["kafka-changed.ndjson.gz", "undecided", undefined],
+  ["zookeeper.ndjson", "passed", undefined],
   ["register.json", "violated", 5],
-  ["jepsen-register.edn", "allowed", undefined],
+  ["jepsen-register.edn", "passed", undefined],
   ["jepsen-kafka.edn", "violated", 4],
-])("the history %s is %s, as version 0.1.0 said", (name, verdict, line) => {
+])("the history %s of version 0.1.0 is %s", (name, verdict, line) => {
   const report = judgeHistory(historyInFile(released(name)))
   expect([report.verdict, report.violation?.line]).toEqual([verdict, line])
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
-import { readPlainConfiguration } from "../../src/formats/spec/configuration.ts"
 import { readProfiles } from "../../src/formats/spec/profiles.ts"
+import { resolveCluster } from "../../src/formats/spec/resolve-cluster.ts"
 import {
   type ClusterState,
   cluster,
@@ -21,9 +21,9 @@ import { run } from "../helpers/clusters/zookeeper.ts"
 const systemCalled = (name: string): System => systems.find((system) => system.name === name) as System
 
 const inScenario = (system: System, config: object, ...settings: readonly string[]): unknown =>
-  readPlainConfiguration(parseText(JSON.stringify({ config }), "scenario.yaml"), system, {
+  resolveCluster(parseText(JSON.stringify({ config }), "scenario.yaml"), system, {
     overrides: settings.map(parseOverride),
-  })
+  }).config
 
 describe("a profile in the library", () => {
   test.each(readProfiles(packageRoot, systems))("$name of $system is the same as in a scenario", (profile) => {

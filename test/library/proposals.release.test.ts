@@ -10,7 +10,12 @@ test("acknowledging on a majority loses a record", () => {
     config: {
       start: "restarted",
       prompt: ["clients", "control", "checkpoints"],
-      kafka: { acks: "all", topics: { orders: { replicationFactor: 3, minInsyncReplicas: 2 } } },
+      kafka: {
+        acks: "all",
+        retries: 0,
+        "auto.leader.rebalance.enable": false,
+        topics: { orders: { replicationFactor: 3, minInsyncReplicas: 2 } },
+      },
       budgets: { records: 1, preferredElections: 1 },
     },
     otherBudgets: 0,

@@ -34,8 +34,16 @@ const withVersionChanges = {
   chosen: transactionsSystem.config.parse({ budgets: { transactionVersionChanges: 1 } }),
 }
 
+/** Only a setting adds KRaft's leader rebalance. */
+const withRebalance = systems
+  .filter(({ name }) => name === "kraft")
+  .map((system) => ({
+    ...system,
+    chosen: system.config.parse({ start: "cold", kafka: { autoLeaderRebalance: true } }),
+  }))
+
 const cited = new Set(
-  [...variants, ...withApplication, withVersionChanges].flatMap(({ chosen, ...system }) =>
+  [...variants, ...withApplication, withVersionChanges, ...withRebalance].flatMap(({ chosen, ...system }) =>
     [...system.model(chosen).actions, ...propertiesByName(system, chosen)].flatMap(({ cites = [] }) => cites),
   ),
 )
@@ -110,7 +118,7 @@ describe("files", () => {
     ).toEqual([])
     // The readers of containers and Kafka's default `log.dir` name these folders of public images, and no others.
     const inImage =
-      /^(src\/(deployment\/files\/\S+|formats\/spec\/images\.ts)|spec\/settings\/broker\.tsv): \/(mnt\/shared|opt\/(bitnami|kafka)|tmp\/(kafka|kraft|zookeeper))$/
+      /^(src\/(deployment\/files\/\S+|cli\/serve\/files\.test\.ts|formats\/spec\/images\.ts)|spec\/settings\/broker\.tsv): \/(mnt\/shared|opt\/(bitnami|kafka)|tmp\/(kafka|kraft|zookeeper))$/
     const paths = places(files, /(?<![\w.*)}\]-])\/(?:home|root|Users|work|mnt|opt|tmp)\/\w+/g)
     expect(paths.filter((place) => !inImage.test(place))).toEqual([])
   })

@@ -58,9 +58,9 @@ export function expectVerdict(name: string): object {
   const { out, err } = quorate(packageRoot, ["check", name, "--json"], io, toyDemonstration, systems)
   const report = JSON.parse(out)
   expect(err).toMatch(new RegExp(`^. ${verdicts[name]}: `, "m"))
-  if (verdicts[name] !== "violated") expect(rowsOf(err), err).toBeLessThanOrEqual(20)
+  if (verdicts[name] !== "violated") expect(rowsOf(err), err).toBeLessThanOrEqual(24)
   if (name === "smallest") expect(report).toMatchObject({ states: { distinct: 336_291 }, depth: 29 })
-  for (const id of met[name] ?? []) expect(report.knownDefects).toContainEqual(expect.objectContaining({ id }))
+  for (const id of met[name] ?? []) expect(report.knownBugs).toContainEqual(expect.objectContaining({ id }))
   return report
 }
 
@@ -68,7 +68,7 @@ export function testScenarios(portion: Portion): void {
   const isInPortion = (name: string): boolean =>
     name !== countedScenario && sample.includes(name) === (portion === "sample")
   test.each(Object.entries(verdicts).filter(([name]) => isInPortion(name)))(
-    "%s: %s, and a pass takes at most twenty rows",
+    "%s: %s, and a pass takes at most the 24 rows of a terminal",
     (name) => {
       expectVerdict(name)
     },

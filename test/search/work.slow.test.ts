@@ -13,7 +13,7 @@ const recorded = {
   other: { times: 1, guards: 40_000, effects: 470 },
 }
 
-test("check kraft passes in twenty rows, with about the recorded work for each purpose", () => {
+test("check kraft passes on one screen, with about the recorded work for each purpose", () => {
   const { result, work } = countWork(() => expectVerdict(countedScenario))
   expect(result).toMatchObject({ verdict: "passed", runs: 1_130 })
   expect(Object.keys(work).sort()).toEqual(Object.keys(recorded).sort())

@@ -34,6 +34,7 @@ const ends = (first: unknown, withFirst: unknown, second: unknown, withSecond: u
 
 const single = { "default.replication.factor": 1, "min.insync.replicas": 1 }
 const replicas: Case = { events: ["crash 1"], read: leader, ends: ends(1, null, 2, 2) }
+const readCommitted = { "isolation.level": "read_committed" }
 const selectors = "org.apache.kafka.common.replica"
 
 const cases: Readonly<Record<string, Case>> = {
@@ -123,11 +124,13 @@ const cases: Readonly<Record<string, Case>> = {
     ends: ends("a", "acknowledged", "b", "impossible"),
   },
   "enable.auto.commit": {
+    kafka: { ...readCommitted, "auto.offset.reset": "earliest" },
     events: ["process-input", "read-committed"],
     read: records,
     ends: ends(false, [-1], true, []),
   },
   "transaction.version": {
+    kafka: readCommitted,
     events: [
       ...["begin-transaction", "commit-transaction until handle-end-txn", "repeat-request"],
       ...["begin-transaction", "deliver", "read-committed"],
@@ -136,7 +139,7 @@ const cases: Readonly<Record<string, Case>> = {
     ends: ends(1, [-1, -2], 2, [-1]),
   },
   "transaction.partition.verification.enable": {
-    kafka: { "transaction.version": 1 },
+    kafka: { ...readCommitted, "transaction.version": 1 },
     events: ["begin-transaction", "give-up-record", "deliver", "write", "read-committed"],
     read: records,
     ends: ends(true, [1], false, []),
@@ -183,7 +186,7 @@ test("each modelled setting has a case", () => {
 })
 
 function run(model: string, config: object, events: Case["events"]): Cluster {
-  return simulate({ model, config } as never, events as never) as Cluster
+  return simulate({ model, extends: "recommended", config } as never, events as never) as Cluster
 }
 
 test.each(Object.entries(cases))("%s changes the end", (name, { model = "kraft", kafka, transactions, ...one }) => {
@@ -201,7 +204,7 @@ test.each([
   ["kraft", { "min.insync.replicas": 3, "offsets.topic.replication.factor": 3 }, ["crash 3"], true],
   ["cluster", { profile: "2.8", "min.insync.replicas": 2, "offsets.topic.replication.factor": 1 }, [], true],
   ["cluster", { profile: "3.9", "min.insync.replicas": 2, "offsets.topic.replication.factor": 1 }, [], false],
-  ["cluster", { profile: "2.8", "offsets.topic.replication.factor": 1 }, [], false],
+  ["cluster", { profile: "2.8", "min.insync.replicas": 1, "offsets.topic.replication.factor": 1 }, [], false],
 ])("__consumer_offsets inherits min.insync.replicas: %s with %j", (model, kafka, events, isBelow) => {
   expect(troubled("below-min-isr")(run(model, { kafka }, events)).includes("__consumer_offsets-0")).toBe(isBelow)
 })

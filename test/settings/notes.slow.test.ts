@@ -1,4 +1,4 @@
-// What a result says about the settings that it did not use, those that depend on each other, and those that it assumed.
+// What a result says about the settings that it did not use, those that depend on each other, and those that were omitted.
 
 import fc from "fast-check"
 import { describe, expect, test } from "vitest"
@@ -35,7 +35,7 @@ const places: readonly (readonly [string, (kafka: object) => Result])[] = [
   ["a setup", (kafka) => toScenario("test", { model: "kraft", config: { kafka } })],
 ]
 
-const assumedIn = ({ notes }: Result): string => notes.filter((note) => note.startsWith("Assumed")).join("\n")
+const assumedIn = ({ notes }: Result): string => notes.filter((note) => note.startsWith("Omitted")).join("\n")
 const producerIn = (config: unknown): unknown => partAt(config, ["kafka", "producer"])
 
 describe.each(places)("in %s", (_, read) => {
@@ -69,7 +69,10 @@ describe.each(places)("in %s", (_, read) => {
     [{ profile: "4.0", acks: "all", retries: 10 }, "idempotent"],
     [{ acks: 1, retries: 10 }, "retries"],
     [{ "enable.idempotence": false, retries: 10 }, "retries"],
-    [{ acks: "all" }, "givesUp"],
+    [{ acks: "all" }, "idempotent"],
+    [{}, "idempotent"],
+    [{ acks: 1 }, "retries"],
+    [{ retries: 0 }, "givesUp"],
   ])("%j is the producer %s", (kafka, producer) => {
     expect(producerIn(read(kafka).config)).toBe(producer)
   })
@@ -80,32 +83,31 @@ describe.each(places)("in %s", (_, read) => {
     )
   })
 
-  test("one note has the defaults that differ from Kafka's, and none that was set", () => {
-    expect(assumedIn(read({ "default.replication.factor": 2, retries: 0 }))).toMatch(
-      /^Assumed: min.insync.replicas=2 \(Kafka's default is 1\)[^\n]*$/,
-    )
-    expect(assumedIn(read({ "default.replication.factor": 2, retries: 0 }))).not.toMatch(/factor|retries|idempotence/)
-    expect(assumedIn(read({ "min.insync.replicas": 2 }))).toMatch(
-      /^Assumed: default.replication.factor=3.*, enable.idempotence=false \(Kafka's is true\), retries=0 \(Kafka's is 2147483647\)/,
-    )
+  test("one note has the defaults that allow a harm, and none that was set", () => {
+    const start = "Omitted, so Kafka's defaults apply:"
+    expect(assumedIn(read({ "default.replication.factor": 2 }))).toBe(`${start} min.insync.replicas=1`)
+    expect(assumedIn(read({ "min.insync.replicas": 2 }))).toBe(`${start} default.replication.factor=1`)
+    expect(assumedIn(read({ "default.replication.factor": 3, "min.insync.replicas": 2 }))).toBe("")
   })
 })
 
 test.each([
   ["2.8", { retries: 10 }, "retries"],
-  ["3.0", { retries: 10 }, "idempotent"],
+  ["3.0.0", {}, "retries"],
+  ["3.0.1", {}, "idempotent"],
+  ["3.1.0", {}, "retries"],
+  ["3.1.1", {}, "idempotent"],
+  ["2.0", {}, "givesUp"],
   ["2.0", { "enable.idempotence": false }, "givesUp"],
   ["2.1", { "enable.idempotence": false }, "retries"],
 ])("with Kafka %s, %j is the producer %s", (profile, kafka, producer) => {
-  const { config, notes } = scenario({ model: "cluster", config: { kafka } }, `kafka.profile=${profile}`)
+  const { config } = scenario({ model: "cluster", config: { kafka } }, `kafka.profile=${profile}`)
   expect(producerIn(config)).toBe(producer)
-  expect(notes.join().includes("KAFKA-13598")).toBe(profile === "3.0")
 })
 
 test("acks=1 turns the default idempotence off, wherever it is written", () => {
   const config = { kafka: { retries: 3 } }
   expect(producerIn(scenario({ config }, "acks=1").config)).toBe("retries")
-  expect(producerIn(incident(config.kafka, ["write acks=1"]).config)).toBe("retries")
   const { variations } = scenario({ config, vary: { acks: [{ "kafka.acks": ["1"] }] } })
   expect(variations.flat(2).map(({ text }) => text)).toContain("kafka.producer=retries")
 })
@@ -128,28 +130,8 @@ test("vary refuses a setting that the model does not use", () => {
 })
 
 test("auto.offset.reset reaches an application", () => {
-  const config = { kafka: { "auto.offset.reset": "latest" }, transactions: { application: "commits-offsets" } }
-  expect(scenario({ config }).config).toMatchObject({ transactions: { offsetReset: "latest" } })
-})
-
-test("an incident names the defaults of its release that its events meet", () => {
-  const kafka = { "min.insync.replicas": 2, "default.replication.factor": 3, retries: 0 }
-  expect(assumedIn(incident(kafka))).toBe("")
-  expect(assumedIn(incident(kafka, ["delete-topic orders", "restart 1"]))).toBe(
-    "Assumed: auto.create.topics.enable=false (Kafka's default is true), auto.leader.rebalance.enable=false (Kafka's is true)",
-  )
-  const old = createDocument(
-    { model: "cluster", config: { kafka: { ...kafka, profile: "2.8" } }, events: ["write"] },
-    "i",
-  )
-  expect(assumedIn(loadIncident(old, { systems, overrides: [], root: packageRoot }))).toBe(
-    "Assumed: acks=all (Kafka's default is 1)",
-  )
-})
-
-test("a scenario does not assume what it varies", () => {
-  const vary = { producers: [{ "kafka.producer": "idempotent" }] }
-  expect(assumedIn(scenario({ config: { kafka: { "min.insync.replicas": 2 } }, vary }))).not.toContain("retries")
+  const config = { kafka: { "auto.offset.reset": "earliest" }, transactions: { application: "commits-offsets" } }
+  expect(scenario({ config }).config).toMatchObject({ transactions: { offsetReset: "earliest" } })
 })
 
 test.each(["transactions", "consumer-groups", "exactly-once", "compaction"])("the model %s uses the table", (model) => {

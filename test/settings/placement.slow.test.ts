@@ -76,7 +76,7 @@ test("any valid replicas reach the model, whatever the defaults for all topics a
 })
 
 test("a number under replicas is still the replication factor", () => {
-  const meant = { partitions: 1, replicationFactor: 2, minInsyncReplicas: 2, exists: true }
+  const meant = { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1, exists: true }
   expect(ordersOf(read(withOrders({ replicas: 2 })))).toEqual(meant)
   expect(ordersOf(read(withOrders({}), "kafka.topics.orders.replicas=2"))).toEqual(meant)
 })

@@ -35,5 +35,5 @@ test("serve warns of exactly those settings that it ignores, and that can matter
   await createPlan({ set: Object.fromEntries(ignored.map((name) => [name, "$X"])), log: (note) => notes.push(note) })
   const warned = /behave differently because of (.*?)\.( |$)/.exec(notes.join())?.[1]?.split(", ")
   expect(warned).toEqual(ignored.filter((name) => rowOf(name)?.unused?.matters !== false))
-  expect(warned).toEqual(expect.arrayContaining(["broker.rack", "auto.leader.rebalance.enable"]))
+  expect(warned).toEqual(expect.arrayContaining(["broker.rack", "controlled.shutdown.enable"]))
 })

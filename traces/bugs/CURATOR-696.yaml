@@ -8,6 +8,7 @@
 # The trace has 13 steps.
 # See it happen: quorate replay traces/bugs/CURATOR-696.yaml
 
+format: quorate-trace/2
 property: one-client-holds-the-lock
 says: "CURATOR-696: A client treats its previous session's lock as its own, and continues after that session expires and another client gets the lock."
 model: zookeeper

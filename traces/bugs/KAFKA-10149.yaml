@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-10149.yaml
 
+format: quorate-trace/2
 property: preferred-replicas-lead
 says: "KAFKA-10149: The controller skips automatic preferred leader elections during a reassignment."
 model: cluster

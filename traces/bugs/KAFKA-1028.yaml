@@ -7,6 +7,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-1028.yaml
 
+format: quorate-trace/2
 property: isr-within-replicas
 says: "KAFKA-1028: When the last ISR member of a partition dies, the controller stores an empty ISR, so no replica can lead again without losing records."
 model: cluster

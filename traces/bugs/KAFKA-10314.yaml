@@ -7,6 +7,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-10314.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-10314: A broker with a failed log directory creates no log for a partition that moves to it, so the reassignment never completes."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-10432.yaml
 
+format: quorate-trace/2
 property: in-sync-replicas-hold-acknowledged-records
 says: "KAFKA-10432: Log recovery after a power failure loses leader epoch 0, so a follower truncates to its high watermark and loses an acknowledged record."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-10471.yaml
 
+format: quorate-trace/2
 property: acknowledged-records-survive
 says: "KAFKA-10471: A broker that crashes while it loads its logs treats them as cleanly closed at the next start, and retention deletes new records."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-10527.yaml
 
+format: quorate-trace/2
 property: metadata-logs-match
 says: "KAFKA-10527: A restarted quorum leader keeps leading in the same epoch, and reuses offsets that other logs already contain."
 model: kraft

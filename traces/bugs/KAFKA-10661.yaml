@@ -8,6 +8,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-10661.yaml
 
+format: quorate-trace/2
 property: controllers-agree-on-leaders
 says: "KAFKA-10661: A quorum leader that restarts forgets that it was the leader, and votes for another controller in the same epoch."
 model: kraft

@@ -8,6 +8,7 @@
 # The trace has 3 steps, and 7 after faults stop, and then an endless loop of 2.
 # See it happen: quorate replay traces/bugs/KAFKA-10706.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-10706: A follower that led an epoch without appending a record keeps that epoch in its cache, so it truncates in a loop and replicates nothing."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 14 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-1096.yaml
 
+format: quorate-trace/2
 property: one-controller-acts
 says: "KAFKA-1096: A deposed controller watches /controller_epoch and adopts its successor's epoch, so ZooKeeper and the brokers still accept its requests."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-1097.yaml
 
+format: quorate-trace/2
 property: isr-within-replicas
 says: "KAFKA-1097: A late fetch from a replica that a reassignment has removed makes the leader add that replica to the ISR again."
 model: cluster

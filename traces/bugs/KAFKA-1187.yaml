@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-1187.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-1187: When a connection breaks, the controller does not send the lost request again, so the broker never learns the new state of its partitions."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 1 step, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-1188.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-1188: When the controller removes a dead broker from an ISR, the followers do not get the new leader epoch, and may later act on outdated requests."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-1211.yaml
 
+format: quorate-trace/2
 property: replicas-agree
 says: "KAFKA-1211: After a power failure, a follower does not truncate below its high watermark, so it and its leader keep different records at the same offset."
 model: cluster

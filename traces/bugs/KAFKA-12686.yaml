@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 13 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-12686.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-12686: A leader that receives a new epoch while an ISR change is pending never sends its next ISR change, because it confuses the two responses."
 model: cluster

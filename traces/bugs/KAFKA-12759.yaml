@@ -7,6 +7,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-12759.yaml
 
+format: quorate-trace/2
 property: groups-settle
 says: "KAFKA-12759: If a static member rejoins with a new topic, that topic's partitions stay unassigned."
 model: consumer-groups

@@ -7,6 +7,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13083.yaml
 
+format: quorate-trace/2
 property: isr-members-are-live
 says: "KAFKA-13083: The ISR of a new partition contains all its replicas, even those on fenced brokers."
 model: kraft

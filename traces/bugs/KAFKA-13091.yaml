@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-13091.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-13091: A leader does not try to advance the high watermark after its ISR shrinks, so records can stay uncommitted forever."
 model: cluster

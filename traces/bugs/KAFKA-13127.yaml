@@ -7,6 +7,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13127.yaml
 
+format: quorate-trace/2
 property: acknowledged-records-survive
 says: "KAFKA-13127: When a broker starts, it deletes the replicas that it should keep."
 model: kraft

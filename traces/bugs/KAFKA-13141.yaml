@@ -8,6 +8,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13141.yaml
 
+format: quorate-trace/2
 property: in-sync-replicas-hold-acknowledged-records
 says: "KAFKA-13141: A leader counts the fetch offset of a follower that must first truncate its log, and so acknowledges records that this follower does not have."
 model: cluster

@@ -7,6 +7,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13173.yaml
 
+format: quorate-trace/2
 property: isr-members-are-live
 says: "KAFKA-13173: If two brokers' sessions expire together, the controller moves leadership from one dead broker to the other."
 model: kraft

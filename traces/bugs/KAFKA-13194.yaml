@@ -7,6 +7,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13194.yaml
 
+format: quorate-trace/2
 property: latest-values-survive
 says: "KAFKA-13194: The cleaner passes the high watermark, so an uncommitted record replaces a committed one."
 model: compaction

@@ -7,6 +7,7 @@
 # The trace has 1 step, and 10 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-13198.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-13198: A broker keeps its replica of a partition that was moved to other brokers, and can still act as its leader."
 model: kraft

@@ -9,6 +9,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13207.yaml
 
+format: quorate-trace/2
 property: acknowledged-records-survive
 says: "KAFKA-13207: A follower that must truncate does so only after it has become the leader, and so deletes a record that it has acknowledged."
 model: cluster

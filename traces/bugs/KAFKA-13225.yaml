@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-13225.yaml
 
+format: quorate-trace/2
 property: bootstrap-answers-agree
 says: "KAFKA-13225: While any partition has no leader, the controller does not announce that a broker is gone, so clients still see that broker as alive."
 model: cluster

@@ -7,6 +7,7 @@
 # The trace has 9 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13406.yaml
 
+format: quorate-trace/2
 property: consumers-fail-for-a-reason
 says: "KAFKA-13406: With a cooperative assignor, the group leader throws if a member claims a partition from an earlier generation."
 model: consumer-groups

@@ -7,6 +7,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13435.yaml
 
+format: quorate-trace/2
 property: groups-settle
 says: "KAFKA-13435: After its static leader has restarted, a group does not notice new partitions."
 model: consumer-groups

@@ -8,6 +8,7 @@
 # The trace has 1 step.
 # See it happen: quorate replay traces/bugs/KAFKA-13461.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-13461: After a failed authentication with ZooKeeper the controller resigns, but /controller still names it, so no broker is the controller."
 model: cluster

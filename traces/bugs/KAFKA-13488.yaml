@@ -8,6 +8,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13488.yaml
 
+format: quorate-trace/2
 property: clients-recover
 says: "KAFKA-13488: A client that has seen its topic deleted ignores a new topic of the same name forever."
 model: cluster

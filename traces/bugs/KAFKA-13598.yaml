@@ -8,6 +8,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13598.yaml
 
+format: quorate-trace/2
 property: idempotent-records-appear-once
 says: "KAFKA-13598: A 3.0 producer with default settings should be idempotent but is not, so retries create duplicate records."
 model: cluster

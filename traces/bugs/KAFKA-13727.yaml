@@ -7,6 +7,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13727.yaml
 
+format: quorate-trace/2
 property: aborted-values-stay-hidden
 says: "KAFKA-13727: Aborted records become visible after the cleaner has compacted only part of a segment."
 model: compaction

@@ -8,6 +8,7 @@
 # The trace has 14 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13790.yaml
 
+format: quorate-trace/2
 property: acknowledged-records-survive
 says: "KAFKA-13790: A leader that reads an outdated ISR change in the metadata log returns to that ISR, and acknowledges a record that the newest member lacks."
 model: kraft

@@ -8,6 +8,7 @@
 # The trace has 3 steps, and 7 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-1382.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-1382: A leader that misses ZooKeeper's response to an ISR write keeps a stale version, so all its later ISR changes are rejected."
 model: cluster

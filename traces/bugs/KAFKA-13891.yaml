@@ -7,6 +7,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13891.yaml
 
+format: quorate-trace/2
 property: members-are-kept
 says: "KAFKA-13891: A cooperative consumer loses all partitions if a faster member starts the second rebalance round first."
 model: consumer-groups

@@ -8,6 +8,7 @@
 # The trace has 9 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13916.yaml
 
+format: quorate-trace/2
 property: isr-members-are-live
 says: "KAFKA-13916: The controller accepts a fenced broker into the ISR, which may then have no member that can lead."
 model: kraft

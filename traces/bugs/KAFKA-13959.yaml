@@ -7,6 +7,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-13959.yaml
 
+format: quorate-trace/2
 property: brokers-wait-for-no-later-metadata
 says: "KAFKA-13959: A fenced broker is unfenced only after it has read everything in the metadata log, which keeps growing."
 model: kraft

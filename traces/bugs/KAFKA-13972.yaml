@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-13972.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-13972: After a reassignment is cancelled, the added replica rejects the request to stop, because the request has the same leader epoch as the replica."
 model: cluster

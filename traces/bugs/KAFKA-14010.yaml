@@ -8,6 +8,7 @@
 # The trace has 7 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-14010.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-14010: A leader does not retry an ISR change after an unexpected error, and makes no other ISR change in that epoch."
 model: cluster

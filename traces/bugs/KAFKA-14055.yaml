@@ -8,6 +8,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14055.yaml
 
+format: quorate-trace/2
 property: latest-values-survive
 says: "KAFKA-14055: The cleaner removes a transaction marker if a later record has the same bytes as its key."
 model: compaction

@@ -8,6 +8,7 @@
 # The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14139.yaml
 
+format: quorate-trace/2
 property: in-sync-replicas-hold-acknowledged-records
 says: "KAFKA-14139: The controller adds a follower to the ISR although the follower has lost its disk and restarted since the leader sent the request."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14140.yaml
 
+format: quorate-trace/2
 property: stopping-brokers-stay-out-of-isrs
 says: "KAFKA-14140: A broker that is shutting down continues to fetch as a follower, so the new leader adds it to the ISR again."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 3 steps, and 19 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-14144.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-14144: If the response to an ISR change is lost, the controller rejects every retry, because the leader does not know the new version."
 model: cluster

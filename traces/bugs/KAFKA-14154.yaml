@@ -8,6 +8,7 @@
 # The trace has 3 steps, and 12 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-14154.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-14154: A deposed controller rejects the ISR change of a newer leader, which then waits forever for a newer state."
 model: cluster

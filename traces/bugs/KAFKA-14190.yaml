@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-14190.yaml
 
+format: quorate-trace/2
 property: writes-go-on
 says: "KAFKA-14190: A pre-2.8 tool adds a partition and drops the topic id. The next controller generates a new id, and the brokers reject the topic."
 model: cluster

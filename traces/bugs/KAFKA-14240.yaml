@@ -7,6 +7,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14240.yaml
 
+format: quorate-trace/2
 property: quorum-leaders-have-all-metadata
 says: "KAFKA-14240: A controller starts without the snapshot that its log needs, and can be elected although it cannot load the metadata."
 model: kraft

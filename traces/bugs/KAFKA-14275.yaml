@@ -7,6 +7,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14275.yaml
 
+format: quorate-trace/2
 property: quorum-leaders-have-all-metadata
 says: "KAFKA-14275: A standby controller that could not apply a record takes over with incomplete metadata."
 model: kraft

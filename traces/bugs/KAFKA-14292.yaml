@@ -8,6 +8,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14292.yaml
 
+format: quorate-trace/2
 property: brokers-wait-for-no-later-metadata
 says: "KAFKA-14292: Every heartbeat prolongs a broker's controlled shutdown, as long as the metadata log grows."
 model: kraft

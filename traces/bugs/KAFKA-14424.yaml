@@ -8,6 +8,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14424.yaml
 
+format: quorate-trace/2
 property: isr-within-replicas
 says: "KAFKA-14424: A cancelled or replaced reassignment deletes the only in-sync replicas, so the partition stays without a leader."
 model: cluster

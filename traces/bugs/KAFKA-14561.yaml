@@ -8,6 +8,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14561.yaml
 
+format: quorate-trace/2
 property: open-transactions-are-listed
 says: "KAFKA-14561: A record that arrives after its abort marker opens a hanging transaction that no coordinator knows, which blocks read_committed consumers."
 model: transactions

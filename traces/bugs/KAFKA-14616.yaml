@@ -7,6 +7,7 @@
 # The trace has 3 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-14616.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-14616: A broker that was down while a topic was deleted and recreated has no replica of the new topic."
 model: kraft

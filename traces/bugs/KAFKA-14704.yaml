@@ -8,6 +8,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14704.yaml
 
+format: quorate-trace/2
 property: replicas-agree
 says: "KAFKA-14704: A follower that must truncate first adopts its leader's high watermark, so a record that it will delete counts as committed."
 model: cluster

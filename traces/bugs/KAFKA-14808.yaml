@@ -8,6 +8,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14808.yaml
 
+format: quorate-trace/2
 property: partitions-get-leaders
 says: "KAFKA-14808: A replaced reassignment removes the leader, and no new leader is elected although a replica is in sync."
 model: cluster

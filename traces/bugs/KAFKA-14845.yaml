@@ -9,6 +9,7 @@
 # The trace has 9 steps, and 9 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-14845.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-14845: A broker that misses its registration response and then loses its session treats its own znode as another broker's, and stays unregistered."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14884.yaml
 
+format: quorate-trace/2
 property: open-transactions-are-listed
 says: "KAFKA-14884: A leader appends a record whose transaction was aborted while the verification response was in flight, which leaves a hanging transaction."
 model: transactions

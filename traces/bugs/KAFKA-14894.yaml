@@ -7,6 +7,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-14894.yaml
 
+format: quorate-trace/2
 property: bootstrap-answers-agree
 says: "KAFKA-14894: A broker that loads a snapshot keeps the topics that were deleted since it last read metadata."
 model: kraft

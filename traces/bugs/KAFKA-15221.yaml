@@ -8,6 +8,7 @@
 # The trace has 11 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-15221.yaml
 
+format: quorate-trace/2
 property: in-sync-replicas-hold-acknowledged-records
 says: "KAFKA-15221: The controller adds a follower that lost its records to the ISR, because the leader pairs an old fetch offset with a new broker epoch."
 model: kraft

@@ -7,6 +7,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-15312.yaml
 
+format: quorate-trace/2
 property: snapshots-cover-the-start
 says: "KAFKA-15312: After a power failure, a controller has an empty snapshot, although it has already deleted the records that the snapshot should contain."
 model: kraft

@@ -7,6 +7,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-15345.yaml
 
+format: quorate-trace/2
 property: active-controllers-lead
 says: "KAFKA-15345: A newly elected controller becomes active before a record of its epoch is committed."
 model: kraft

@@ -8,6 +8,7 @@
 # The trace has 6 steps, and 5 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-15449.yaml
 
+format: quorate-trace/2
 property: groups-go-on
 says: "KAFKA-15449: An offset commit that arrives after its transaction has ended stays pending, so the partition's next owner cannot start."
 model: transactions

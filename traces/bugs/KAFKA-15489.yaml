@@ -7,6 +7,7 @@
 # The trace has 2 steps, and 7 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-15489.yaml
 
+format: quorate-trace/2
 property: quorum-leaders-have-a-majority
 says: "KAFKA-15489: A quorum leader that is isolated from the majority continues to lead, so brokers that still reach it keep old metadata."
 model: kraft

@@ -8,6 +8,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-15583.yaml
 
+format: quorate-trace/2
 property: consumers-read-what-stays
 says: "KAFKA-15583: The high watermark moves while the ISR is smaller than min.insync.replicas, so consumers read records that an eligible leader replica lacks."
 model: kraft

@@ -8,6 +8,7 @@
 # The trace has 20 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-15591.yaml
 
+format: quorate-trace/2
 property: idempotent-records-appear-once
 says: "KAFKA-15591: The second batch of an idempotent producer overtakes its first in an empty partition, so the first is lost or stored out of order."
 model: kraft

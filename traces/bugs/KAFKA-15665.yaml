@@ -7,6 +7,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-15665.yaml
 
+format: quorate-trace/2
 property: reassignments-keep-the-isr
 says: "KAFKA-15665: A reassignment to fewer replicas removes an in-sync replica before the remaining replicas are in sync, so the ISR becomes smaller."
 model: kraft

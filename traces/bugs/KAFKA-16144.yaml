@@ -7,6 +7,7 @@
 # The trace has 1 step.
 # See it happen: quorate replay traces/bugs/KAFKA-16144.yaml
 
+format: quorate-trace/2
 property: quorum-leaders-stay
 says: "KAFKA-16144: The only voter of a quorum resigns every few seconds, because no other voter fetches from it."
 model: kraft

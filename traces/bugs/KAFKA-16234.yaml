@@ -8,6 +8,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-16234.yaml
 
+format: quorate-trace/2
 property: acknowledged-records-survive
 says: "KAFKA-16234: After a log directory fails, the broker recreates its replicas, empty, in another directory."
 model: kraft

@@ -8,6 +8,7 @@
 # The trace has 5 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-16352.yaml
 
+format: quorate-trace/2
 property: transactions-end
 says: "KAFKA-16352: A marker response from an earlier coordinator epoch leaves a transaction prepared until the next failover."
 model: transactions

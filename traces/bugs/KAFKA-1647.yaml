@@ -9,6 +9,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-1647.yaml
 
+format: quorate-trace/2
 property: in-sync-replicas-hold-acknowledged-records
 says: "KAFKA-1647: A restarted replica whose leader is dead is missing from the next high watermark checkpoint, and later truncates its log to offset 0."
 model: cluster

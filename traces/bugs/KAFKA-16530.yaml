@@ -8,6 +8,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-16530.yaml
 
+format: quorate-trace/2
 property: commits-reach-a-majority
 says: "KAFKA-16530: A quorum leader that is being removed from the voters still counts itself, so a minority can commit a record."
 model: kraft

@@ -8,6 +8,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-16540.yaml
 
+format: quorate-trace/2
 property: acknowledged-records-survive
 says: "KAFKA-16540: Replicas stay eligible as leaders when min.insync.replicas changes, although records can then be acknowledged without them."
 model: kraft

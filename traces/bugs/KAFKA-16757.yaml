@@ -6,6 +6,7 @@
 # The trace has 1 step.
 # See it happen: quorate replay traces/bugs/KAFKA-16757.yaml
 
+format: quorate-trace/2
 property: registrations-last
 says: "KAFKA-16757: The controller fences a running broker that registers again after an upgrade."
 model: kraft

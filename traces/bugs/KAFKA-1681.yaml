@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 8 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-1681.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-1681: A new controller reads which topics must be deleted, but does not start to delete them until another event wakes its deletion thread."
 model: cluster

@@ -6,6 +6,7 @@
 # The trace has 1 step.
 # See it happen: quorate replay traces/bugs/KAFKA-16952.yaml
 
+format: quorate-trace/2
 property: registrations-last
 says: "KAFKA-16952: A running broker that registers again after an upgrade gets a new broker epoch, so requests that it has already sent are rejected."
 model: kraft

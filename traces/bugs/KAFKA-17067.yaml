@@ -8,6 +8,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-17067.yaml
 
+format: quorate-trace/2
 property: only-voters-stand
 says: "KAFKA-17067: A non-voter controller becomes a candidate after it has voted, which is a fatal error."
 model: kraft

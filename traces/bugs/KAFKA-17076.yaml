@@ -7,6 +7,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-17076.yaml
 
+format: quorate-trace/2
 property: readers-reach-the-end
 says: "KAFKA-17076: Compaction removes the last batch of a log, so a reader never reaches the end offset."
 model: compaction

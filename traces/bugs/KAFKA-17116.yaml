@@ -7,6 +7,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-17116.yaml
 
+format: quorate-trace/2
 property: no-needless-wait
 says: "KAFKA-17116: A KIP-848 consumer that closes before its first heartbeat response cannot leave, and holds its partitions until its session expires."
 model: consumer-groups

@@ -8,6 +8,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-17332.yaml
 
+format: quorate-trace/2
 property: commits-reach-a-majority
 says: "KAFKA-17332: A quorum leader counts records that a new voter has not written to disk, because this voter does not know its new role yet."
 model: kraft

@@ -7,6 +7,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-17333.yaml
 
+format: quorate-trace/2
 property: active-controllers-lead
 says: "KAFKA-17333: A quorum leader that restarts has resigned, but still announces itself as leader, so its controller becomes active."
 model: kraft

@@ -8,6 +8,7 @@
 # The trace has 11 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-17754.yaml
 
+format: quorate-trace/2
 property: only-committed-is-visible
 says: "KAFKA-17754: With a KIP-98 producer, a late duplicate EndTxn ends the next transaction."
 model: transactions

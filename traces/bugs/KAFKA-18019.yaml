@@ -8,6 +8,7 @@
 # The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-18019.yaml
 
+format: quorate-trace/2
 property: successors-fence
 says: "KAFKA-18019: A fenced producer gets a new producer id once its transactional id has expired, and commits again."
 model: transactions

@@ -7,6 +7,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-18106.yaml
 
+format: quorate-trace/2
 property: isr-members-are-live
 says: "KAFKA-18106: A leader that crashes and registers again before it is fenced continues to lead in the same epoch, although it may have lost records."
 model: kraft

@@ -7,6 +7,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-18138.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-18138: A broker that dies shortly before the controller changes is never fenced, and stays the leader of its partitions."
 model: kraft

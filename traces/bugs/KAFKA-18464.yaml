@@ -7,6 +7,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-18464.yaml
 
+format: quorate-trace/2
 property: producers-fail-for-a-reason
 says: "KAFKA-18464: A producer that aborts right after its previous transaction is fenced, although no newer producer exists."
 model: transactions

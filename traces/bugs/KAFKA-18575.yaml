@@ -8,6 +8,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-18575.yaml
 
+format: quorate-trace/2
 property: producers-fail-for-a-reason
 says: "KAFKA-18575: A marker clears the verification guard of the next transaction, so the leader rejects its first record although nothing failed."
 model: transactions

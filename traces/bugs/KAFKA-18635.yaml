@@ -8,6 +8,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-18635.yaml
 
+format: quorate-trace/2
 property: acknowledged-records-survive
 says: "KAFKA-18635: A replica stays eligible as leader after its broker was killed, although it may have lost the end of its log."
 model: kraft

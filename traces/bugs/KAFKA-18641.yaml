@@ -7,6 +7,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-18641.yaml
 
+format: quorate-trace/2
 property: groups-skip-nothing
 says: "KAFKA-18641: Auto commit commits the offsets of records that the application is still processing. If the consumer then crashes, the group skips them."
 model: transactions

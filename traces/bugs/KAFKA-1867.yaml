@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-1867.yaml
 
+format: quorate-trace/2
 property: bootstrap-answers-agree
 says: "KAFKA-1867: In a cluster without topics, brokers do not learn which brokers are alive, because the controller sends no UpdateMetadata request without a partition."
 model: cluster

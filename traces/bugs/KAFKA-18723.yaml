@@ -8,6 +8,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-18723.yaml
 
+format: quorate-trace/2
 property: metadata-has-no-later-epoch
 says: "KAFKA-18723: A deposed quorum leader responds to an old fetch with records of the next epoch, and the follower appends them before it knows that epoch."
 model: kraft

@@ -9,6 +9,7 @@
 # The trace has 14 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-18991.yaml
 
+format: quorate-trace/2
 property: consumers-read-what-stays
 says: "KAFKA-18991: A follower accepts a late fetch response from an earlier leader epoch, and truncates a record that has since been committed and read."
 model: cluster

@@ -7,6 +7,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-19233.yaml
 
+format: quorate-trace/2
 property: no-needless-wait
 says: "KAFKA-19233: A KIP-848 member that rejoins is fenced repeatedly, until its session expires."
 model: consumer-groups

@@ -7,6 +7,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-19367.yaml
 
+format: quorate-trace/2
 property: no-illegal-transition
 says: "KAFKA-19367: The abort that fences an old producer bumps the epoch twice, which overflows in the last epoch of a producer id."
 model: transactions

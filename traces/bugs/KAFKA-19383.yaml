@@ -8,6 +8,7 @@
 # The trace has 3 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-19383.yaml
 
+format: quorate-trace/2
 property: bootstrap-answers-agree
 says: "KAFKA-19383: A deleted topic reappears on a broker that reads the deletion together with a min.insync.replicas change of a new topic with the same name."
 model: kraft

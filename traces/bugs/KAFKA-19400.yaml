@@ -7,6 +7,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-19400.yaml
 
+format: quorate-trace/2
 property: quorum-leaders-stay
 says: "KAFKA-19400: A controller cannot join the voters: it does not fetch until its request completes, and that request waits for its next fetch."
 model: kraft

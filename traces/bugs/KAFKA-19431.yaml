@@ -7,6 +7,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-19431.yaml
 
+format: quorate-trace/2
 property: assigned-is-subscribed
 says: "KAFKA-19431: With KIP-848, a member stays assigned to a topic that it has unsubscribed from."
 model: consumer-groups

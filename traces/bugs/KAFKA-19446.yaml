@@ -8,6 +8,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-19446.yaml
 
+format: quorate-trace/2
 property: only-committed-is-visible
 says: "KAFKA-19446: A late duplicate marker closes the producer's next transaction. So consumers see records that the application never commits."
 model: transactions

@@ -7,6 +7,7 @@
 # The trace has 2 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-19497.yaml
 
+format: quorate-trace/2
 property: bootstrap-answers-agree
 says: "KAFKA-19497: If a topic is created and deleted between two metadata reads of a broker, the broker lists this topic forever."
 model: kraft

@@ -7,6 +7,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-19522.yaml
 
+format: quorate-trace/2
 property: isr-members-are-live
 says: "KAFKA-19522: The last known leader of a partition is elected as soon as it registers, while it is still fenced."
 model: kraft

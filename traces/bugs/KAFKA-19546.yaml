@@ -7,6 +7,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-19546.yaml
 
+format: quorate-trace/2
 property: groups-settle
 says: "KAFKA-19546: A classic static member replaces the last KIP-848 member, and its new topic is never assigned."
 model: consumer-groups

@@ -7,6 +7,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-19690.yaml
 
+format: quorate-trace/2
 property: producers-fail-for-a-reason
 says: "KAFKA-19690: A producer whose transaction times out while its record is verified gets INVALID_TXN_STATE, which is fatal for Kafka Streams."
 model: transactions

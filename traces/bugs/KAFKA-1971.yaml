@@ -8,6 +8,7 @@
 # The trace has 1 step.
 # See it happen: quorate replay traces/bugs/KAFKA-1971.yaml
 
+format: quorate-trace/2
 property: one-registration-per-broker
 says: "KAFKA-1971: A broker that is started with the ID of another broker cannot register, and deletes the other broker's registration when it stops."
 model: cluster

@@ -7,6 +7,7 @@
 # The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-19975.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-19975: A reassignment never completes if a replica that it neither adds nor removes is down."
 model: kraft

@@ -8,6 +8,7 @@
 # The trace has 8 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-19999.yaml
 
+format: quorate-trace/2
 property: transactions-end
 says: "KAFKA-19999: A leader rejects a marker that a new coordinator repeats. The transaction stays prepared, and its transactional id cannot be used again."
 model: transactions

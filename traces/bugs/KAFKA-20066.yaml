@@ -7,6 +7,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-20066.yaml
 
+format: quorate-trace/2
 property: members-are-kept
 says: "KAFKA-20066: With KIP-848, an offset commit that races with a heartbeat fails, even for a partition that the member keeps."
 model: consumer-groups

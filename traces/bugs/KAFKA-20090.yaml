@@ -8,6 +8,7 @@
 # The trace has 10 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-20090.yaml
 
+format: quorate-trace/2
 property: transactions-end
 says: "KAFKA-20090: After a timeout in its last epoch, a producer gets the maximum epoch, so its next transaction can never end."
 model: transactions

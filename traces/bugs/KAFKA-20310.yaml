@@ -8,6 +8,7 @@
 # The trace has 17 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-20310.yaml
 
+format: quorate-trace/2
 property: transactions-end
 says: "KAFKA-20310: A new coordinator does not know the next producer id of a prepared transaction, and leaves the id in the maximum epoch."
 model: transactions

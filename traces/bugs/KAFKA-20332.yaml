@@ -7,6 +7,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-20332.yaml
 
+format: quorate-trace/2
 property: polls-return-what-is-owned
 says: "KAFKA-20332: With KIP-848, a poll returns records of a partition that the consumer has just given up."
 model: consumer-groups

@@ -8,6 +8,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-20634.yaml
 
+format: quorate-trace/2
 property: acknowledged-offsets-survive
 says: "KAFKA-20634: A group coordinator whose broker has become a follower acknowledges an offset that the new coordinator lacks."
 model: transactions

@@ -8,6 +8,7 @@
 # The trace has 3 steps, and 5 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-20734.yaml
 
+format: quorate-trace/2
 property: transactions-end
 says: "KAFKA-20734: A transaction coordinator treats a partition without a leader as deleted and writes no marker to it, so the transaction hangs."
 model: kraft

@@ -8,6 +8,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-20895.yaml
 
+format: quorate-trace/2
 property: resigned-leaders-are-forgotten
 says: "KAFKA-20895: A quorum follower rejects a pre-vote because it has fetched from its leader, although that leader has resigned."
 model: kraft

@@ -7,6 +7,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-20985.yaml
 
+format: quorate-trace/2
 property: consumers-fail-for-a-reason
 says: "KAFKA-20985: A static member's abandoned JoinGroup arrives after the retry, and fences the member."
 model: consumer-groups

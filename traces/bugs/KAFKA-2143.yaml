@@ -9,6 +9,7 @@
 # The trace has 15 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-2143.yaml
 
+format: quorate-trace/2
 property: followers-keep-what-their-leader-has
 says: "KAFKA-2143: A follower deletes its whole log after an out-of-range error, if the leader's log has meanwhile grown to the end of the follower's log."
 model: cluster

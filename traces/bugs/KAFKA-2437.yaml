@@ -8,6 +8,7 @@
 # The trace has 1 step, and 13 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-2437.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-2437: A controller that finds another broker's ID in /controller does not resign, so the cluster has two controllers."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-3143.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-3143: If brokers died before a new controller was elected, it leaves them in the ISR, and as leaders where no other replica can take over."
 model: cluster

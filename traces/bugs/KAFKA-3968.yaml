@@ -7,6 +7,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-3968.yaml
 
+format: quorate-trace/2
 property: acknowledged-records-survive
 says: "KAFKA-3968: After a power failure, a flushed segment is missing, because its directory was not flushed."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-428.yaml
 
+format: quorate-trace/2
 property: epochs-never-fall
 says: "KAFKA-428: A deposed leader writes its ISR over the newer state that the controller has stored in ZooKeeper, and so makes itself the leader again."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-4443.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-4443: A new controller sends LeaderAndIsr before the list of live brokers, so a broker that has just started does not follow any leader."
 model: cluster

@@ -7,6 +7,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-4529.yaml
 
+format: quorate-trace/2
 property: deleted-keys-stay-deleted
 says: "KAFKA-4529: The cleaner removes a tombstone before delete.retention.ms has passed, so a consumer keeps a deleted key."
 model: compaction

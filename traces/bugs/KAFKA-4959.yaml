@@ -8,6 +8,7 @@
 # The trace has 4 steps, and 5 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-4959.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-4959: A controller that resigns while it sends requests over TLS can never become controller again. Eventually no broker can."
 model: cluster

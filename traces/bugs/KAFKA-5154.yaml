@@ -7,6 +7,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-5154.yaml
 
+format: quorate-trace/2
 property: polls-return-what-is-owned
 says: "KAFKA-5154: A consumer that is disconnected during SyncGroup fetches partitions that it has revoked."
 model: consumer-groups

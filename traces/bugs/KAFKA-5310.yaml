@@ -8,6 +8,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-5310.yaml
 
+format: quorate-trace/2
 property: reassignments-stand
 says: "KAFKA-5310: A re-elected controller restarts a reassignment that it still has in memory, although it was cancelled under another controller."
 model: cluster

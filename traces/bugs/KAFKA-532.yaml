@@ -8,6 +8,7 @@
 # The trace has 3 steps, and 13 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-532.yaml
 
+format: quorate-trace/2
 property: bootstrap-answers-agree
 says: "KAFKA-532: Brokers cannot distinguish a new controller's requests from those of its predecessor, so they act on an old request that arrives late."
 model: cluster

@@ -7,6 +7,7 @@
 # The trace has 3 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-5351.yaml
 
+format: quorate-trace/2
 property: transactions-end
 says: "KAFKA-5351: After one failed log write, the coordinator returns CONCURRENT_TRANSACTIONS to every request for that transactional id."
 model: transactions

@@ -7,6 +7,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-5443.yaml
 
+format: quorate-trace/2
 property: readers-reach-the-end
 says: "KAFKA-5443: A consumer fetches the same batch for ever if compaction has removed its last record, as in old kafkajs and kafka-python."
 model: compaction

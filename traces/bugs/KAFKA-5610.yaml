@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-5610.yaml
 
+format: quorate-trace/2
 property: transactions-end
 says: "KAFKA-5610: A marker is lost if it reaches a broker from which its partition has moved, so the transaction stays open there."
 model: transactions

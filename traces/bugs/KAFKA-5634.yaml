@@ -8,6 +8,7 @@
 # The trace has 3 steps, and 5 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-5634.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-5634: Retention deletes records above the high watermark, so the leader's log starts above it, and followers fail when they receive that start offset."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 3 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-6003.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-6003: A follower that deletes the records of an idempotent producer before its leader does cannot fetch that producer's next record."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-6082.yaml
 
+format: quorate-trace/2
 property: one-controller-acts
 says: "KAFKA-6082: A deposed controller continues with the events in its queue, and ZooKeeper accepts its writes as well as those of the new controller."
 model: cluster

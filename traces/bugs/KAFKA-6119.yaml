@@ -8,6 +8,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-6119.yaml
 
+format: quorate-trace/2
 property: commits-survive
 says: "KAFKA-6119: A producer whose transaction has timed out can continue and commit it, without the records that the timeout has aborted."
 model: transactions

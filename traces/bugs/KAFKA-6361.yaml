@@ -8,6 +8,7 @@
 # The trace has 12 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-6361.yaml
 
+format: quorate-trace/2
 property: replicas-agree
 says: "KAFKA-6361: A follower keeps a record that its leader lacks, because the OffsetsForLeaderEpoch response does not name its epoch."
 model: cluster

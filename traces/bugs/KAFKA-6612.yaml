@@ -8,6 +8,7 @@
 # The trace has 3 steps, and 14 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-6612.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-6612: If a partition is added to a topic that is being deleted, the next controller can never finish the deletion."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 3 steps, and 14 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-6650.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-6650: The deletion of a topic never ends if one of its partitions has no state, because the replicas of that partition cannot go offline."
 model: cluster

@@ -7,6 +7,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-6835.yaml
 
+format: quorate-trace/2
 property: allowed-elections-happen
 says: "KAFKA-6835: A partition stays without a leader after unclean leader election is enabled for its topic."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-6880.yaml
 
+format: quorate-trace/2
 property: replicas-agree
 says: "KAFKA-6880: A follower that missed another leader's epoch continues to fetch from its old leader, and keeps a record that this leader has truncated."
 model: cluster

@@ -7,6 +7,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7026.yaml
 
+format: quorate-trace/2
 property: one-holder
 says: "KAFKA-7026: The sticky assignor gives one partition to two consumers."
 model: consumer-groups

@@ -8,6 +8,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7128.yaml
 
+format: quorate-trace/2
 property: in-sync-replicas-hold-acknowledged-records
 says: "KAFKA-7128: A new leader whose high watermark still lags adds a follower to the ISR, although the follower lacks an acknowledged record."
 model: cluster

@@ -7,6 +7,7 @@
 # The trace has 2 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-7152.yaml
 
+format: quorate-trace/2
 property: partitions-are-led
 says: "KAFKA-7152: A follower that has every record leaves the ISR if it does not fetch for a while, and then cannot replace its leader."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7164.yaml
 
+format: quorate-trace/2
 property: in-sync-replicas-hold-acknowledged-records
 says: "KAFKA-7164: A follower that missed another leader's epoch does not truncate when its old leader leads again, and joins the ISR without an acknowledged record."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 1 step, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-7165.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-7165: A broker whose session expired cannot register again while its old registration still exists, and then runs forever without a registration."
 model: cluster

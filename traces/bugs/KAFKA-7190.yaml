@@ -7,6 +7,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7190.yaml
 
+format: quorate-trace/2
 property: producers-are-remembered
 says: "KAFKA-7190: A broker forgets an active producer when retention deletes its last batch."
 model: compaction

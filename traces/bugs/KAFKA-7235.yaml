@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-7235.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-7235: The controller does not notice a broker that leaves and returns quickly, so this broker never learns which partitions it must lead or follow."
 model: cluster

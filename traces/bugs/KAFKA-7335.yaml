@@ -8,6 +8,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7335.yaml
 
+format: quorate-trace/2
 property: deleted-topics-stay-deleted
 says: "KAFKA-7335: After ZooKeeper loses its data, a broker joins the new cluster with its old logs, and a new topic gets an old topic's records."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 6 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-7362.yaml
 
+format: quorate-trace/2
 property: removed-replicas-stop
 says: "KAFKA-7362: A broker that misses the request to delete a removed replica keeps it forever."
 model: cluster

@@ -9,6 +9,7 @@
 # The trace has 9 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7415.yaml
 
+format: quorate-trace/2
 property: in-sync-replicas-hold-acknowledged-records
 says: "KAFKA-7415: A leader without records in its epoch cannot say where the previous epoch ends, so a follower truncates too much and loses an acknowledged record."
 model: cluster

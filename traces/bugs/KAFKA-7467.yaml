@@ -7,6 +7,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7467.yaml
 
+format: quorate-trace/2
 property: readers-reach-the-end
 says: "KAFKA-7467: A read_committed consumer fails at a control batch whose marker the cleaner has removed."
 model: compaction

@@ -7,6 +7,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7519.yaml
 
+format: quorate-trace/2
 property: transactions-end
 says: "KAFKA-7519: After failing to delete an expired transactional id, the coordinator returns CONCURRENT_TRANSACTIONS to every request for it."
 model: transactions

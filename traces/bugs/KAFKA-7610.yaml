@@ -7,6 +7,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7610.yaml
 
+format: quorate-trace/2
 property: no-needless-wait
 says: "KAFKA-7610: Each retry of a new member's JoinGroup adds a phantom member, and the group waits for it."
 model: consumer-groups

@@ -9,6 +9,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7738.yaml
 
+format: quorate-trace/2
 property: epochs-never-fall
 says: "KAFKA-7738: A client accepts metadata from a broker that does not know the latest election, and goes back from the new leader to the old one."
 model: cluster

@@ -9,6 +9,7 @@
 # The trace has 9 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7747.yaml
 
+format: quorate-trace/2
 property: consumers-notice-truncation
 says: "KAFKA-7747: After an unclean election, a consumer continues at its old offset in the new leader's log, and never learns that it has missed records."
 model: cluster

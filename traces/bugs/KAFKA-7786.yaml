@@ -8,6 +8,7 @@
 # The trace has 14 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7786.yaml
 
+format: quorate-trace/2
 property: in-sync-replicas-hold-acknowledged-records
 says: "KAFKA-7786: A follower truncates its log because of a late response from an earlier leader epoch, and so deletes an acknowledged record."
 model: cluster

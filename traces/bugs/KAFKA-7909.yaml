@@ -7,6 +7,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-7909.yaml
 
+format: quorate-trace/2
 property: no-needless-wait
 says: "KAFKA-7909: All members have joined, but the group waits for the rebalance timeout."
 model: consumer-groups

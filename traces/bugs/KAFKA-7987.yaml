@@ -8,6 +8,7 @@
 # The trace has 1 step, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-7987.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-7987: After one failed authentication with ZooKeeper, a broker never reconnects, and runs without a registration."
 model: cluster

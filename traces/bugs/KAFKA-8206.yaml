@@ -8,6 +8,7 @@
 # The trace has 4 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-8206.yaml
 
+format: quorate-trace/2
 property: clients-recover
 says: "KAFKA-8206: A client whose known brokers are all gone never finds the other brokers, until somebody restarts it."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 10 steps, and 6 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-8346.yaml
 
+format: quorate-trace/2
 property: writes-go-on
 says: "KAFKA-8346: A follower that cannot apply the response for one partition stops fetching all partitions of that leader, until its broker is restarted."
 model: cluster

@@ -7,6 +7,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-8351.yaml
 
+format: quorate-trace/2
 property: markers-outlive-their-records
 says: "KAFKA-8351: The cleaner removes a transaction marker although an earlier segment still has records of that transaction."
 model: compaction

@@ -7,6 +7,7 @@
 # The trace has 12 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-8487.yaml
 
+format: quorate-trace/2
 property: no-needless-wait
 says: "KAFKA-8487: A commit during a rebalance resets the consumer's member id, and the group waits for the old id."
 model: consumer-groups

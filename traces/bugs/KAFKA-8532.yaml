@@ -8,6 +8,7 @@
 # The trace has 1 step.
 # See it happen: quorate replay traces/bugs/KAFKA-8532.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-8532: A broker whose session has expired never opens a new one, and runs without a registration."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-8805.yaml
 
+format: quorate-trace/2
 property: producers-fail-for-a-reason
 says: "KAFKA-8805: After a send fails permanently, the producer's sequence numbers have a gap, so the leader rejects its next record."
 model: transactions

@@ -8,6 +8,7 @@
 # The trace has 3 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-8813.yaml
 
+format: quorate-trace/2
 property: new-logs-get-changed-settings
 says: "KAFKA-8813: A broker misses a change of a topic's settings that arrives while it creates the log."
 model: cluster

@@ -7,6 +7,7 @@
 # The trace has 3 steps, and 8 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-8836.yaml
 
+format: quorate-trace/2
 property: writes-go-on
 says: "KAFKA-8836: A leader serves no clients while it waits for ZooKeeper to store a smaller ISR, so the partition stops when ZooKeeper fails."
 model: cluster

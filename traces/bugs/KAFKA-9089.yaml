@@ -7,6 +7,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-9089.yaml
 
+format: quorate-trace/2
 property: controllers-know-reassignments
 says: "KAFKA-9089: After an unexpected error the controller forgets a reassignment that it has begun to store."
 model: cluster

@@ -7,6 +7,7 @@
 # The trace has 1 step.
 # See it happen: quorate replay traces/bugs/KAFKA-9212.yaml
 
+format: quorate-trace/2
 property: bootstrap-answers-agree
 says: "KAFKA-9212: During a reassignment, the controller sends brokers the previous leader epoch, so clients learn an epoch that the leader rejects."
 model: cluster

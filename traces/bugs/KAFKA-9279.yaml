@@ -7,6 +7,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-9279.yaml
 
+format: quorate-trace/2
 property: commits-survive
 says: "KAFKA-9279: A commit succeeds although the producer has rejected one record of the transaction, such as one that is too large."
 model: transactions

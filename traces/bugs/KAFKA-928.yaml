@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-928.yaml
 
+format: quorate-trace/2
 property: bootstrap-answers-agree
 says: "KAFKA-928: A broker that resigned as controller when its session expired ignores new topics and brokers when it is elected controller again."
 model: cluster

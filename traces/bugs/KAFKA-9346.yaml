@@ -8,6 +8,7 @@
 # The trace has 18 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-9346.yaml
 
+format: quorate-trace/2
 property: processed-once
 says: "KAFKA-9346: A partition's new owner ignores an offset that is pending in a transaction, so a record is processed twice."
 model: transactions

@@ -8,6 +8,7 @@
 # The trace has 18 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-9365.yaml
 
+format: quorate-trace/2
 property: processed-once
 says: "KAFKA-9365: A consumer that has lost its partition can still commit an offset in a transaction, so a record is processed twice."
 model: transactions

@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-9478.yaml
 
+format: quorate-trace/2
 property: controllers-know-reassignments
 says: "KAFKA-9478: A request that a tool adds to /admin/reassign_partitions is never started, and keeps the node from being deleted."
 model: cluster

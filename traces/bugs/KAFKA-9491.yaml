@@ -9,6 +9,7 @@
 # The trace has 9 steps, and 7 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-9491.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-9491: A follower that restarts its log at its leader's start offset keeps a lower high watermark, so its own followers fail when it becomes the leader."
 model: cluster

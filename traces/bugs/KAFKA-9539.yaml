@@ -9,6 +9,7 @@
 # The trace has 9 steps, and 15 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-9539.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-9539: A late StopReplica request stops a replica that was added again in the meantime, because the request does not carry a leader epoch."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 8 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-9666.yaml
 
+format: quorate-trace/2
 property: transactions-end
 says: "KAFKA-9666: Each failed attempt to fence a producer bumps its epoch, until no epoch is left and the transaction cannot be aborted."
 model: transactions

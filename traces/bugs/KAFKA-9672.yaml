@@ -9,6 +9,7 @@
 # The trace has 3 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-9672.yaml
 
+format: quorate-trace/2
 property: replicas-catch-up
 says: "KAFKA-9672: If the ISR contains a broker that is no longer a replica, the leader cannot remove any broker from the ISR."
 model: cluster

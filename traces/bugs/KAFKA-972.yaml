@@ -8,6 +8,7 @@
 # The trace has 1 step, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-972.yaml
 
+format: quorate-trace/2
 property: bootstrap-answers-agree
 says: "KAFKA-972: The controller does not announce a new broker to the existing brokers, so their metadata responses omit it."
 model: cluster

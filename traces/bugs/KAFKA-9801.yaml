@@ -7,6 +7,7 @@
 # The trace has 4 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-9801.yaml
 
+format: quorate-trace/2
 property: groups-settle
 says: "KAFKA-9801: A static member that restarts while the group leader assigns gets no partitions, so its share is not consumed."
 model: consumer-groups

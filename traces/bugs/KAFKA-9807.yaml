@@ -8,6 +8,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-9807.yaml
 
+format: quorate-trace/2
 property: only-committed-is-visible
 says: "KAFKA-9807: A fetch with read_committed returns a record of an open transaction if the high watermark rises during the fetch."
 model: transactions

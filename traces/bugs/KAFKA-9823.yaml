@@ -7,6 +7,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-9823.yaml
 
+format: quorate-trace/2
 property: members-are-kept
 says: "KAFKA-9823: An error response to an old heartbeat makes a healthy consumer lose its partitions."
 model: consumer-groups

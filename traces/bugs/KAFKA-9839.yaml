@@ -8,6 +8,7 @@
 # The trace has 1 step, and 27 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-9839.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "KAFKA-9839: A broker that registers again rejects the controller's requests if they carry its new broker epoch before the broker itself knows this epoch."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/KAFKA-992.yaml
 
+format: quorate-trace/2
 property: one-registration-per-broker
 says: "KAFKA-992: A broker that registers again mistakes the node of its expired session for its new registration, and is unregistered when ZooKeeper removes that node."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/KIP-101.yaml
 
+format: quorate-trace/2
 property: in-sync-replicas-hold-acknowledged-records
 says: "KIP-101: A replica that starts to follow a new leader truncates its log to its own high watermark, which lags, and so loses an acknowledged record."
 model: cluster

@@ -9,6 +9,7 @@
 # The trace has 9 steps.
 # See it happen: quorate replay traces/bugs/KIP-207.yaml
 
+format: quorate-trace/2
 property: latest-offsets-never-fall
 says: "KIP-207: After a leader change, consumers can get a smaller latest offset than before, because the new leader's high watermark still lags."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/KIP-380.yaml
 
+format: quorate-trace/2
 property: requests-reach-the-life-they-are-meant-for
 says: "KIP-380: A broker that has restarted acts on a control request that the controller had sent before the restart."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 9 steps.
 # See it happen: quorate replay traces/bugs/KIP-497.yaml
 
+format: quorate-trace/2
 property: in-sync-replicas-hold-acknowledged-records
 says: "KIP-497: While a leader waits to add a replica to the ISR, it acknowledges records that this replica lacks, although the controller may already have added it."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/KIP-853.yaml
 
+format: quorate-trace/2
 property: committed-metadata-stays
 says: "KIP-853: A static voter can still vote with a new disk or a different voter list, so the next leader can lack committed metadata."
 model: kraft

@@ -8,6 +8,7 @@
 # The trace has 9 steps.
 # See it happen: quorate replay traces/bugs/KIP-98.yaml
 
+format: quorate-trace/2
 property: idempotent-records-appear-once
 says: "KIP-98: If the leader changes before a record is acknowledged, the producer resends the record, and the new leader appends it a second time."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/LIBRDKAFKA-4953.yaml
 
+format: quorate-trace/2
 property: idempotent-records-appear-once
 says: "LIBRDKAFKA-4953: An idempotent producer bumps its epoch for one partition and renumbers another partition's unacknowledged records, so one is stored twice."
 model: cluster

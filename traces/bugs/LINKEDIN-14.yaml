@@ -7,6 +7,7 @@
 # The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/LINKEDIN-14.yaml
 
+format: quorate-trace/2
 property: reassignment-requests-end
 says: "LINKEDIN-14: If a topic is deleted during its reassignment, the request stays in /admin/reassign_partitions and blocks later reassignments."
 model: cluster

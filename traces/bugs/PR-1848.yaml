@@ -7,6 +7,7 @@
 # The trace has 17 steps.
 # See it happen: quorate replay traces/bugs/PR-1848.yaml
 
+format: quorate-trace/2
 property: acknowledged-writes-survive
 says: "PR-1848: With only the change proposed for ZOOKEEPER-3023, a follower still writes the new epoch before the history, so acknowledged writes can be lost."
 model: zookeeper

@@ -7,6 +7,7 @@
 # The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/PR-1930.yaml
 
+format: quorate-trace/2
 property: messages-are-legal
 says: "PR-1930: With only the change proposed for ZOOKEEPER-4643, a follower's log thread acknowledges a proposal before NEWLEADER is acknowledged, and the leader closes the connection."
 model: zookeeper

@@ -7,6 +7,7 @@
 # The trace has 13 steps.
 # See it happen: quorate replay traces/bugs/PR-1993.yaml
 
+format: quorate-trace/2
 property: followers-serve-what-is-decided
 says: "PR-1993: With only the change proposed for ZOOKEEPER-4646, a follower logs the whole history, but serves clients before it has applied it."
 model: zookeeper

@@ -7,6 +7,7 @@
 # The trace has 13 steps.
 # See it happen: quorate replay traces/bugs/PR-2111.yaml
 
+format: quorate-trace/2
 property: followers-serve-what-is-decided
 says: "PR-2111: With the change for ZOOKEEPER-4785, a follower serves clients before it has applied the committed part of the history."
 model: zookeeper

@@ -9,6 +9,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/REDPANDA-3039.yaml
 
+format: quorate-trace/2
 property: idempotent-records-appear-once
 says: "REDPANDA-3039: A leader mistakes a repeated batch for a gap in the sequence, so the producer sends it under a new epoch, and it appears twice."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 21 steps.
 # See it happen: quorate replay traces/bugs/ZAB-1.yaml
 
+format: quorate-trace/2
 property: ShouldNotBeTriggered
 says: "ZAB-1: If a leader sends proposals only to followers that have acknowledged its history, a late follower misses a proposal that it must then commit."
 model: zookeeper/published

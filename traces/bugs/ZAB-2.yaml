@@ -8,6 +8,7 @@
 # The trace has 17 steps.
 # See it happen: quorate replay traces/bugs/ZAB-2.yaml
 
+format: quorate-trace/2
 property: ShouldNotBeTriggered
 says: "ZAB-2: A late follower receives a transaction first with NEWLEADER and then again with PROPOSE, and treats the second one as an error."
 model: zookeeper/published

@@ -8,6 +8,7 @@
 # The trace has 25 steps.
 # See it happen: quorate replay traces/bugs/ZAB-3.yaml
 
+format: quorate-trace/2
 property: ShouldNotBeTriggered
 says: "ZAB-3: If COMMIT-LD carries the zxid that a late follower has acknowledged, the follower delivers more or fewer transactions than its leader has committed."
 model: zookeeper/published

@@ -8,6 +8,7 @@
 # The trace has 22 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1046.yaml
 
+format: quorate-trace/2
 property: servers-agree
 says: "ZOOKEEPER-1046: A server that starts from a snapshot taken during a delete miscounts the changes of the parent node, and can reuse a sequential node's name."
 model: zookeeper

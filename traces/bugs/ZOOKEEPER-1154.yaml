@@ -8,6 +8,7 @@
 # The trace has 22 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1154.yaml
 
+format: quorate-trace/2
 property: followers-have-their-leaders-history
 says: "ZOOKEEPER-1154: A follower keeps a transaction that its leader does not have, because the leader sends it only transactions with larger zxids."
 model: zookeeper

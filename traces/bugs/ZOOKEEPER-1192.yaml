@@ -7,6 +7,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1192.yaml
 
+format: quorate-trace/2
 property: epochs-begin-with-a-majority
 says: "ZOOKEEPER-1192: A leader uses its proposed epoch as soon as a quorum is connected, without waiting until a quorum has promised to accept this epoch."
 model: zookeeper

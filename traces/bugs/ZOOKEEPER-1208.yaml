@@ -8,6 +8,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1208.yaml
 
+format: quorate-trace/2
 property: ephemerals-have-a-session
 says: "ZOOKEEPER-1208: If a create request is prepared after the end of its session, it makes an ephemeral node that is never removed."
 model: zookeeper

@@ -7,6 +7,7 @@
 # The trace has 2 steps, and 19 after faults stop.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1277.yaml
 
+format: quorate-trace/2
 property: proposals-are-settled
 says: "ZOOKEEPER-1277: A leader that has used up the transaction counter of its epoch continues into the next epoch, and no further write is committed."
 model: zookeeper

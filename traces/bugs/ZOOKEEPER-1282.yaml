@@ -8,6 +8,7 @@
 # The trace has 17 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1282.yaml
 
+format: quorate-trace/2
 property: acknowledged-writes-survive
 says: "ZOOKEEPER-1282: A follower that leaves between acknowledging NEWLEADER and storing the new epoch can later elect a leader from an older epoch."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 1 step, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1294.yaml
 
+format: quorate-trace/2
 property: trees-converge
 says: "ZOOKEEPER-1294: A leader also counts observers when it checks whether it has a quorum, so it continues to serve after all followers have left."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 12 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1343.yaml
 
+format: quorate-trace/2
 property: proposed-epochs-are-new
 says: "ZOOKEEPER-1343: A new leader can propose an epoch that a follower has already accepted from another leader."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 23 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1419.yaml
 
+format: quorate-trace/2
 property: votes-only-improve
 says: "ZOOKEEPER-1419: Two servers never agree on a leader, because each of their two votes counts as better than the other."
 model: zookeeper

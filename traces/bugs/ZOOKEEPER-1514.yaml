@@ -8,6 +8,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1514.yaml
 
+format: quorate-trace/2
 property: leaders-are-voted-for
 says: "ZOOKEEPER-1514: If other servers report a server as their leader, it returns to their earlier election round, and leads without followers."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 16 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1573.yaml
 
+format: quorate-trace/2
 property: servers-start-from-their-disks
 says: "ZOOKEEPER-1573: A server cannot start from a snapshot taken while a node and its parent were deleted, because it cannot replay the create of that node."
 model: zookeeper

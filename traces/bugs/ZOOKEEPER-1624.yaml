@@ -8,6 +8,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1624.yaml
 
+format: quorate-trace/2
 property: sequential-names-are-new
 says: "ZOOKEEPER-1624: A leader that rolls back a multi forgets pending changes to the parent node, and reuses the name of a sequential node."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 15 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1653.yaml
 
+format: quorate-trace/2
 property: servers-start-from-their-disks
 says: "ZOOKEEPER-1653: A follower that crashes after writing its leader's tree to a snapshot, but before writing the new epoch, refuses to start."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 11 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1675.yaml
 
+format: quorate-trace/2
 property: syncs-are-fresh
 says: "ZOOKEEPER-1675: A deposed leader still serves a sync, so the client's next read misses a write that the new leader has committed."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 1 step, and 29 after faults stop.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1732.yaml
 
+format: quorate-trace/2
 property: trees-converge
 says: "ZOOKEEPER-1732: A server cannot join an ensemble that has a leader and a quorum, because its members name different election rounds for the same leader."
 model: zookeeper

@@ -7,6 +7,7 @@
 # The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-1748.yaml
 
+format: quorate-trace/2
 property: majorities-have-a-leader
 says: "ZOOKEEPER-1748: A firewall drops the idle election connection between two servers. Both keep using it, so they cannot elect a leader."
 model: zookeeper

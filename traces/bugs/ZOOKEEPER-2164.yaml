@@ -7,6 +7,7 @@
 # The trace has 1 step, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-2164.yaml
 
+format: quorate-trace/2
 property: trees-converge
 says: "ZOOKEEPER-2164: A server that restarts cannot rejoin its ensemble if the servers know their own addresses as 0.0.0.0."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 21 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-2307.yaml
 
+format: quorate-trace/2
 property: servers-start-from-their-disks
 says: "ZOOKEEPER-2307: A server that fails to write its accepted epoch uses this epoch anyway, and refuses to start after its next crash."
 model: zookeeper

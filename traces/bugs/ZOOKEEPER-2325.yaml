@@ -8,6 +8,7 @@
 # The trace has 13 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-2325.yaml
 
+format: quorate-trace/2
 property: servers-agree
 says: "ZOOKEEPER-2325: A server whose snapshots are all missing or empty starts from its log alone, and serves a tree that lacks everything from before the log."
 model: zookeeper

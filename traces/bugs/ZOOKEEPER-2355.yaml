@@ -8,6 +8,7 @@
 # The trace has 17 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-2355.yaml
 
+format: quorate-trace/2
 property: servers-agree
 says: "ZOOKEEPER-2355: A follower that is interrupted while it is synchronised counts missing transactions as applied, so an ephemeral node can stay in its tree forever."
 model: zookeeper

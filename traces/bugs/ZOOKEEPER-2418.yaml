@@ -8,6 +8,7 @@
 # The trace has 21 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-2418.yaml
 
+format: quorate-trace/2
 property: servers-agree
 says: "ZOOKEEPER-2418: A leader with a slow disk synchronises a learner from its log and its memory, and leaves out the transactions between them."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-2845.yaml
 
+format: quorate-trace/2
 property: followers-have-their-leaders-history
 says: "ZOOKEEPER-2845: A server that looks for a leader again reports only the transactions in its tree, although its log contains more."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 22 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-2872.yaml
 
+format: quorate-trace/2
 property: servers-agree
 says: "ZOOKEEPER-2872: A learner acknowledges its leader's snapshot before the snapshot is on disk, so after a power failure it starts with a gap in its history."
 model: zookeeper

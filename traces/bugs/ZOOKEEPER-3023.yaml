@@ -8,6 +8,7 @@
 # The trace has 13 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-3023.yaml
 
+format: quorate-trace/2
 property: followers-serve-what-is-decided
 says: "ZOOKEEPER-3023: A follower starts to serve before it has applied transactions that were committed in earlier epochs, so its clients read outdated data."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 24 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-3104.yaml
 
+format: quorate-trace/2
 property: servers-agree
 says: "ZOOKEEPER-3104: If a leader applies a transaction while it sends its tree, the follower has this transaction only in memory, and under an older zxid."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 22 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-3125.yaml
 
+format: quorate-trace/2
 property: servers-agree
 says: "ZOOKEEPER-3125: A server that starts from a snapshot taken during a delete lacks the delete's zxid on the parent, so a renewed child watch does not fire."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 17 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-3127.yaml
 
+format: quorate-trace/2
 property: servers-agree
 says: "ZOOKEEPER-3127: A snapshot taken in the middle of a multi counts as containing the whole multi, so a server that uses it lacks the other changes."
 model: zookeeper

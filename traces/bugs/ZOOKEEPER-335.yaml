@@ -8,6 +8,7 @@
 # The trace has 24 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-335.yaml
 
+format: quorate-trace/2
 property: no-split-brain-in-zookeeper
 says: "ZOOKEEPER-335: A server does not store which epoch it has accepted, so after a restart it accepts the same epoch from another leader."
 model: zookeeper

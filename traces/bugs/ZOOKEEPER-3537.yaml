@@ -8,6 +8,7 @@
 # The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-3537.yaml
 
+format: quorate-trace/2
 property: leaders-are-joined-when-heard
 says: "ZOOKEEPER-3537: A server that looks for a leader does not join one that has just announced itself, because it checks older notifications instead of the current votes."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 21 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-3598.yaml
 
+format: quorate-trace/2
 property: servers-agree
 says: "ZOOKEEPER-3598: A server does not wait for its commit thread when it leaves its leader, so an old write can overwrite newer data."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 17 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-3642.yaml
 
+format: quorate-trace/2
 property: applied-transactions-are-logged
 says: "ZOOKEEPER-3642: A server that loses its leader before it has written the leader's snapshot to disk keeps using it, and loses these transactions when it restarts."
 model: zookeeper

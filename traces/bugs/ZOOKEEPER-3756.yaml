@@ -7,6 +7,7 @@
 # The trace has 1 step, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-3756.yaml
 
+format: quorate-trace/2
 property: majorities-have-a-leader
 says: "ZOOKEEPER-3756: While one server is unresponsive, the others do not receive each other's votes, and no leader is elected."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 12 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-3911.yaml
 
+format: quorate-trace/2
 property: acknowledged-writes-survive
 says: "ZOOKEEPER-3911: A follower acknowledges NEWLEADER before it has logged the earlier transactions, so these count as committed although they are on only one disk."
 model: zookeeper

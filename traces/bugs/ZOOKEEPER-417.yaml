@@ -8,6 +8,7 @@
 # The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-417.yaml
 
+format: quorate-trace/2
 property: writes-keep-their-order
 says: "ZOOKEEPER-417: If a server forwards a write late, after its client has moved to another server, the old write can replace the client's newer one."
 model: zookeeper

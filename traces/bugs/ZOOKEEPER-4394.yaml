@@ -8,6 +8,7 @@
 # The trace has 13 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-4394.yaml
 
+format: quorate-trace/2
 property: messages-are-legal
 says: "ZOOKEEPER-4394: A follower that acknowledges NEWLEADER forgets the earlier proposals, so it fails when one of them is committed, and possibly every time that it returns."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 17 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-4643.yaml
 
+format: quorate-trace/2
 property: acknowledged-writes-survive
 says: "ZOOKEEPER-4643: A follower stores its leader's epoch before the history of that epoch, so after an interruption it can win an election without this history."
 model: zookeeper

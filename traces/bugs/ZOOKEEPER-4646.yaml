@@ -8,6 +8,7 @@
 # The trace has 12 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-4646.yaml
 
+format: quorate-trace/2
 property: acknowledged-writes-survive
 says: "ZOOKEEPER-4646: A follower acknowledges NEWLEADER before its log thread has written the history to disk, so a crash can lose transactions that count as committed."
 model: zookeeper

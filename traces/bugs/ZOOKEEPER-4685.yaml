@@ -8,6 +8,7 @@
 # The trace has 11 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-4685.yaml
 
+format: quorate-trace/2
 property: messages-are-legal
 says: "ZOOKEEPER-4685: A follower's log thread acknowledges a transaction before the follower has acknowledged NEWLEADER, so the leader closes the connection."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 9 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-4712.yaml
 
+format: quorate-trace/2
 property: followers-have-their-leaders-history
 says: "ZOOKEEPER-4712: When a server re-enters leader election, its log thread keeps writing transactions after the server has reported its last zxid."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 19 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-4837.yaml
 
+format: quorate-trace/2
 property: servers-agree
 says: "ZOOKEEPER-4837: A server that has truncated its log loads a snapshot that is newer than the truncation point, and so keeps the truncated transaction."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 15 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-4882.yaml
 
+format: quorate-trace/2
 property: applied-transactions-are-logged
 says: "ZOOKEEPER-4882: A server whose disk was full for a moment has a gap in its log. After its next restart, it lacks a committed transaction."
 model: zookeeper

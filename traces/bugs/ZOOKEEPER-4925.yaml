@@ -8,6 +8,7 @@
 # The trace has 14 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-4925.yaml
 
+format: quorate-trace/2
 property: remembered-transactions-have-no-gaps
 says: "ZOOKEEPER-4925: A follower does not remember the transactions that it applied during synchronisation, so as a leader it can send others a history with a gap."
 model: zookeeper

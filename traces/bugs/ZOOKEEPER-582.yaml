@@ -8,6 +8,7 @@
 # The trace has 9 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-582.yaml
 
+format: quorate-trace/2
 property: no-split-brain-in-zookeeper
 says: "ZOOKEEPER-582: A server with a snapshot but no later log starts again with old epoch numbers, so its new writes count as older than the snapshot."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/ZOOKEEPER-975.yaml
 
+format: quorate-trace/2
 property: leaders-are-voted-for
 says: "ZOOKEEPER-975: A server ends its election as soon as every server has sent it a vote, and becomes the leader although only it voted for itself."
 model: zookeeper

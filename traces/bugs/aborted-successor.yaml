@@ -8,6 +8,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/aborted-successor.yaml
 
+format: quorate-trace/2
 property: the-fenced-do-no-harm
 says: "aborted-successor: A fenced producer that requests an epoch bump aborts its successor's open transaction."
 model: transactions

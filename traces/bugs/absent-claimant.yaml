@@ -7,6 +7,7 @@
 # The trace has 12 steps.
 # See it happen: quorate replay traces/bugs/absent-claimant.yaml
 
+format: quorate-trace/2
 property: only-holders-commit
 says: "absent-claimant: A static cooperative member that has missed a rebalance rejoins, and overwrites the new owner's offset."
 model: consumer-groups

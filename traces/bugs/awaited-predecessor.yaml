@@ -7,6 +7,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/awaited-predecessor.yaml
 
+format: quorate-trace/2
 property: no-needless-wait
 says: "awaited-predecessor: A healthy group rebalances minutes after a static member has repeated its JoinGroup."
 model: consumer-groups

@@ -8,6 +8,7 @@
 # The trace has 11 steps.
 # See it happen: quorate replay traces/bugs/background-rejoin.yaml
 
+format: quorate-trace/2
 property: one-output-per-input
 says: "background-rejoin: With KIP-848, a fenced consumer rejoins in the background, so its transaction commits a second output for an input."
 model: exactly-once

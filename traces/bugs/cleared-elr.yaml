@@ -7,6 +7,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/cleared-elr.yaml
 
+format: quorate-trace/2
 property: eligible-replicas-stay
 says: "cleared-elr: A broker that reports a new disk clears the eligible replicas of its partitions, and can then lead them with empty logs."
 model: kraft

@@ -8,6 +8,7 @@
 # The trace has 11 steps.
 # See it happen: quorate replay traces/bugs/compacted-epoch.yaml
 
+format: quorate-trace/2
 property: replicas-agree-on-keys
 says: "compacted-epoch: Compaction hides where a leader epoch starts, so a replica keeps a record that was never committed."
 model: compaction

@@ -8,6 +8,7 @@
 # The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/defeated-candidate.yaml
 
+format: quorate-trace/2
 property: controllers-do-not-fail
 says: "defeated-candidate: A controller that has lost an election and followed the winner restarts as a candidate, and can then exit or fail to start."
 model: kraft

@@ -8,6 +8,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/deleted-epoch.yaml
 
+format: quorate-trace/2
 property: readers-reach-the-end
 says: "deleted-epoch: Retention hides where a leader epoch starts, so a returning replica keeps a transaction open that no other replica has."
 model: compaction

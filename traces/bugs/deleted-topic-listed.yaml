@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/deleted-topic-listed.yaml
 
+format: quorate-trace/2
 property: bootstrap-answers-agree
 says: "deleted-topic-listed: A broker that has no session while a topic is deleted lists that topic for its clients until it restarts."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/deleted-topic-record.yaml
 
+format: quorate-trace/2
 property: deleted-topics-stay-deleted
 says: "deleted-topic-record: A fetch response arrives after its topic was recreated, so the follower replicates a record of the old topic into the new one."
 model: cluster

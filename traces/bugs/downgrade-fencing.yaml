@@ -7,6 +7,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/downgrade-fencing.yaml
 
+format: quorate-trace/2
 property: members-are-kept
 says: "downgrade-fencing: A downgrade to the classic protocol makes a healthy member lose its partitions without a commit."
 model: consumer-groups

@@ -7,6 +7,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/downgrade-overlap.yaml
 
+format: quorate-trace/2
 property: members-do-not-overlap
 says: "downgrade-overlap: A downgrade to the classic protocol reassigns a partition that a member still owns."
 model: consumer-groups

@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/dropped-event.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "dropped-event: After an unexpected error, the controller drops the rest of an event and never retries it."
 model: cluster

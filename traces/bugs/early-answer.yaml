@@ -9,6 +9,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/early-answer.yaml
 
+format: quorate-trace/2
 property: acknowledged-records-survive
 says: "early-answer: A leader that has not yet read a larger min.insync.replicas acknowledges a record that an eligible leader replica lacks."
 model: kraft

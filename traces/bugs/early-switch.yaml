@@ -8,6 +8,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/early-switch.yaml
 
+format: quorate-trace/2
 property: producers-fail-for-a-reason
 says: "early-switch: After a change of transaction.version, the Java producer sends the last records of a transaction with the new protocol. After a downgrade they are rejected, and the producer fails."
 model: transactions

@@ -7,6 +7,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/early-upgrade.yaml
 
+format: quorate-trace/2
 property: consumers-fail-for-a-reason
 says: "early-upgrade: A KIP-848 consumer fails if it joins during the initial delay of a classic group."
 model: consumer-groups

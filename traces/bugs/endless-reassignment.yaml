@@ -7,6 +7,7 @@
 # The trace has 2 steps, and 12 after faults stop.
 # See it happen: quorate replay traces/bugs/endless-reassignment.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "endless-reassignment: A reassignment that moves a partition back to its original replicas never ends if the earlier reassignment is still running."
 model: kraft

@@ -7,6 +7,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/fatal-downgrade.yaml
 
+format: quorate-trace/2
 property: consumers-fail-for-a-reason
 says: "fatal-downgrade: The last KIP-848 member fails if it is removed from a group that has classic members."
 model: consumer-groups

@@ -7,6 +7,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/forgotten-assignors.yaml
 
+format: quorate-trace/2
 property: consumers-fail-for-a-reason
 says: "forgotten-assignors: After the coordinator moves, a new member cannot join although every member supports its assignor."
 model: consumer-groups

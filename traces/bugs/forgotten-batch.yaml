@@ -8,6 +8,7 @@
 # The trace has 16 steps.
 # See it happen: quorate replay traces/bugs/forgotten-batch.yaml
 
+format: quorate-trace/2
 property: idempotent-records-appear-once
 says: "forgotten-batch: An idempotent producer's batches are stored again if the oldest one was deleted before the new leader replicated it, and is then retried."
 model: kraft

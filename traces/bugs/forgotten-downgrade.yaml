@@ -7,6 +7,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/forgotten-downgrade.yaml
 
+format: quorate-trace/2
 property: groups-settle
 says: "forgotten-downgrade: If the coordinator moves just after a downgrade, the departed member's partitions stay unassigned."
 model: consumer-groups

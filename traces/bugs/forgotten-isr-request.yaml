@@ -9,6 +9,7 @@
 # The trace has 12 steps.
 # See it happen: quorate replay traces/bugs/forgotten-isr-request.yaml
 
+format: quorate-trace/2
 property: acknowledged-records-survive
 says: "forgotten-isr-request: A leader that reads an already known ISR change forgets its pending ISR request, which the controller can still accept."
 model: kraft

@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/forgotten-last-leader.yaml
 
+format: quorate-trace/2
 property: partitions-get-leaders
 says: "forgotten-last-leader: If min.insync.replicas changes while a partition has no leader, it gets none when its brokers return."
 model: kraft

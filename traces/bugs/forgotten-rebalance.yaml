@@ -7,6 +7,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/forgotten-rebalance.yaml
 
+format: quorate-trace/2
 property: groups-settle
 says: "forgotten-rebalance: An upgrade to KIP-848 drops a running rebalance, so the departed member's partitions stay unassigned."
 model: consumer-groups

@@ -7,6 +7,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/forgotten-successor.yaml
 
+format: quorate-trace/2
 property: consumers-fail-for-a-reason
 says: "forgotten-successor: A static member that returns during a rebalance is fenced by its own old id if the coordinator then moves."
 model: consumer-groups

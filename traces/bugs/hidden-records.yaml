@@ -7,6 +7,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/hidden-records.yaml
 
+format: quorate-trace/2
 property: replicas-catch-up
 says: "hidden-records: Records that have waited for a larger ISR stay above the high watermark after min.insync.replicas was lowered, until the next write."
 model: kraft

@@ -8,6 +8,7 @@
 # The trace has 12 steps.
 # See it happen: quorate replay traces/bugs/inherited-guard.yaml
 
+format: quorate-trace/2
 property: open-transactions-are-listed
 says: "inherited-guard: A KIP-98 producer inherits the verification entry of a fenced KIP-890 producer. The leader then appends a record after its abort marker, and the transaction hangs."
 model: transactions

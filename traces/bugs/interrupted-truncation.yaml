@@ -8,6 +8,7 @@
 # The trace has 19 steps.
 # See it happen: quorate replay traces/bugs/interrupted-truncation.yaml
 
+format: quorate-trace/2
 property: applied-transactions-are-logged
 says: "interrupted-truncation: A follower whose connection breaks after TRUNC has a gap in its log. After its next restart, it lacks a committed write or does not start."
 model: zookeeper

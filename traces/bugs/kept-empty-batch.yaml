@@ -8,6 +8,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/kept-empty-batch.yaml
 
+format: quorate-trace/2
 property: readers-reach-the-end
 says: "kept-empty-batch: Compaction removes the last batch below an open transaction, so a read_committed consumer cannot reach its end offset."
 model: compaction

@@ -8,6 +8,7 @@
 # The trace has 25 steps.
 # See it happen: quorate replay traces/bugs/kept-transaction.yaml
 
+format: quorate-trace/2
 property: servers-agree
 says: "kept-transaction: TRUNC to a zxid that a follower has only in a snapshot leaves one transaction too many, so that server can permanently serve a write that was never committed."
 model: zookeeper

@@ -7,6 +7,7 @@
 # The trace has 8 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/last-epoch-abort.yaml
 
+format: quorate-trace/2
 property: transactions-end
 says: "last-epoch-abort: Without KIP-890, a transaction in the last producer epoch stays open if the coordinator fails to write its own abort."
 model: transactions

@@ -8,6 +8,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/last-epoch-retry.yaml
 
+format: quorate-trace/2
 property: no-illegal-transition
 says: "last-epoch-retry: A producer that is given the last epoch of its producer id gets a fatal error if it must retry that InitProducerId."
 model: transactions

@@ -8,6 +8,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/late-acknowledgement.yaml
 
+format: quorate-trace/2
 property: controllers-do-not-fail
 says: "late-acknowledgement: The active controller exits if a slow voter responds to its announcement after that voter was removed."
 model: kraft

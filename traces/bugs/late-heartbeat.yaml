@@ -7,6 +7,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/late-heartbeat.yaml
 
+format: quorate-trace/2
 property: members-do-not-overlap
 says: "late-heartbeat: With KIP-848, a late duplicate of a member's first heartbeat reassigns a partition that it is reading."
 model: consumer-groups

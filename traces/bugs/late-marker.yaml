@@ -8,6 +8,7 @@
 # The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/late-marker.yaml
 
+format: quorate-trace/2
 property: only-committed-is-visible
 says: "late-marker: With a KIP-98 producer, a late duplicate marker ends the next transaction."
 model: transactions

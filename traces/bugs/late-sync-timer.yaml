@@ -8,6 +8,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/late-sync-timer.yaml
 
+format: quorate-trace/2
 property: no-needless-wait
 says: "late-sync-timer: A KIP-848 group removes a healthy classic member minutes after an abandoned JoinGroup of that member has arrived."
 model: consumer-groups

@@ -8,6 +8,7 @@
 # The trace has 7 steps, and 12 after faults stop.
 # See it happen: quorate replay traces/bugs/leaderless-partition.yaml
 
+format: quorate-trace/2
 property: partitions-come-back
 says: "leaderless-partition: A controller that loses ZooKeeper's response while it creates a partition's state treats its own node as an error, and the partition gets no leader."
 model: cluster

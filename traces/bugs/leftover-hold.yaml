@@ -8,6 +8,7 @@
 # The trace has 6 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/leftover-hold.yaml
 
+format: quorate-trace/2
 property: deletions-complete
 says: "leftover-hold: A broker failure during the deletion of a topic keeps the controller from deleting the next topic of that name."
 model: cluster

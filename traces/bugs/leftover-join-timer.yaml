@@ -8,6 +8,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/bugs/leftover-join-timer.yaml
 
+format: quorate-trace/2
 property: members-are-kept
 says: "leftover-join-timer: After an upgrade to KIP-848 is rolled back, an old timer removes every dynamic member from the stable group."
 model: consumer-groups

@@ -8,6 +8,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/leftover-member-timer.yaml
 
+format: quorate-trace/2
 property: members-are-kept
 says: "leftover-member-timer: If a group is downgraded and soon upgraded to KIP-848 again, an old timer removes a healthy classic member."
 model: consumer-groups

@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/bugs/lingering-leader.yaml
 
+format: quorate-trace/2
 property: removed-leaders-leave
 says: "lingering-leader: A quorum leader that was removed from the voters keeps leading if its removal is committed only after the request has timed out."
 model: kraft

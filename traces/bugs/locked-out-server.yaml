@@ -8,6 +8,7 @@
 # The trace has 13 steps, and 15 after faults stop, and then an endless loop of 4.
 # See it happen: quorate replay traces/bugs/locked-out-server.yaml
 
+format: quorate-trace/2
 property: trees-converge
 says: "locked-out-server: A server that has accepted a later epoch than that of the leader cannot join its ensemble until the next election."
 model: zookeeper

@@ -8,6 +8,7 @@
 # The trace has 27 steps.
 # See it happen: quorate replay traces/bugs/log-behind-snapshot.yaml
 
+format: quorate-trace/2
 property: followers-have-their-leaders-history
 says: "log-behind-snapshot: A leader sends a DIFF from a log that lacks what it once got in a snapshot, so a follower permanently lacks an acknowledged write."
 model: zookeeper

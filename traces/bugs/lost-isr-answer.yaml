@@ -9,6 +9,7 @@
 # The trace has 3 steps, and 18 after faults stop.
 # See it happen: quorate replay traces/bugs/lost-isr-answer.yaml
 
+format: quorate-trace/2
 property: leaders-know-their-isr
 says: "lost-isr-answer: A controller that misses the response to its ISR write treats that write as another process's, so the leader never learns its ISR."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 8 steps, and 16 after faults stop.
 # See it happen: quorate replay traces/bugs/missed-election.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "missed-election: The cluster stays without a controller if /controller is deleted again before any running broker has renewed its watch after an election."
 model: cluster

@@ -9,6 +9,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/missed-epoch.yaml
 
+format: quorate-trace/2
 property: in-sync-replicas-hold-acknowledged-records
 says: "missed-epoch: A leader that missed another leader's epoch relies on outdated follower positions, and acknowledges a record that one of its followers has truncated."
 model: kraft

@@ -9,6 +9,7 @@
 # The trace has 9 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/offline-isr-member.yaml
 
+format: quorate-trace/2
 property: partitions-come-back
 says: "offline-isr-member: A replica whose disk is known to have failed joins the ISR, which ends a reassignment and deletes the last working replica."
 model: kraft

@@ -8,6 +8,7 @@
 # The trace has 13 steps.
 # See it happen: quorate replay traces/bugs/outdated-isr-member.yaml
 
+format: quorate-trace/2
 property: in-sync-replicas-hold-acknowledged-records
 says: "outdated-isr-member: At the end of a reassignment the leader commits a record without an old replica that is still in the ISR. That replica can be elected, and the record is lost."
 model: cluster

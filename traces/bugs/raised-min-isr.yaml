@@ -9,6 +9,7 @@
 # The trace has 9 steps.
 # See it happen: quorate replay traces/bugs/raised-min-isr.yaml
 
+format: quorate-trace/2
 property: acknowledged-records-survive
 says: "raised-min-isr: A leader that reads a larger min.insync.replicas together with a smaller ISR acknowledges a record that an eligible leader replica lacks."
 model: kraft

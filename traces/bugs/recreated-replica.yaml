@@ -8,6 +8,7 @@
 # The trace has 7 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/recreated-replica.yaml
 
+format: quorate-trace/2
 property: replicas-catch-up
 says: "recreated-replica: A deletion during a reassignment leaves a log behind, and that broker rejects the next topic of the same name."
 model: cluster

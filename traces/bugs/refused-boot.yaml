@@ -8,6 +8,7 @@
 # The trace has 23 steps.
 # See it happen: quorate replay traces/bugs/refused-boot.yaml
 
+format: quorate-trace/2
 property: servers-start-from-their-disks
 says: "refused-boot: A follower that crashes after logging transactions of a new epoch, but before writing the epoch, refuses to start, even with the fix for ZOOKEEPER-1653."
 model: zookeeper

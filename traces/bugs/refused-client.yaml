@@ -8,6 +8,7 @@
 # The trace has 15 steps.
 # See it happen: quorate replay traces/bugs/refused-client.yaml
 
+format: quorate-trace/2
 property: up-to-date-servers-take-every-client
 says: "refused-client: After an election, a client that has read from the new leader is rejected by every follower until the first transaction of the epoch."
 model: zookeeper

@@ -7,6 +7,7 @@
 # The trace has 6 steps, and 5 after faults stop.
 # See it happen: quorate replay traces/bugs/rejected-expansion.yaml
 
+format: quorate-trace/2
 property: replicas-catch-up
 says: "rejected-expansion: Records that have waited for a new ISR member stay above the high watermark after the controller rejects that member, until the next write."
 model: kraft

@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/bugs/removed-controller.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "removed-controller: A controller whose removal from the voters is not yet committed does not start an election, although the other voters need it."
 model: kraft

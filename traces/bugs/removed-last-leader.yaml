@@ -8,6 +8,7 @@
 # The trace has 4 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/removed-last-leader.yaml
 
+format: quorate-trace/2
 property: brokers-register
 says: "removed-last-leader: A crashed broker cannot register if a cancelled reassignment made it the only ISR member and removed the last known leader."
 model: kraft

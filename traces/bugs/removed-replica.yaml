@@ -8,6 +8,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/removed-replica.yaml
 
+format: quorate-trace/2
 property: acknowledged-records-survive
 says: "removed-replica: A replica stays eligible after a reassignment has removed it, so it can lead with an empty log if its broker gets the partition back."
 model: kraft

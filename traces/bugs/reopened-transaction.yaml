@@ -8,6 +8,7 @@
 # The trace has 16 steps.
 # See it happen: quorate replay traces/bugs/reopened-transaction.yaml
 
+format: quorate-trace/2
 property: latest-values-survive
 says: "reopened-transaction: A restarted follower compacts an open transaction as if it were committed, and so loses the committed value of a key."
 model: compaction

@@ -7,6 +7,7 @@
 # The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/returning-claimant.yaml
 
+format: quorate-trace/2
 property: only-holders-commit
 says: "returning-claimant: A KIP-848 group readmits a removed classic member, which then overwrites the new owner's offset."
 model: consumer-groups

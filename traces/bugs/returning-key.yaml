@@ -8,6 +8,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/returning-key.yaml
 
+format: quorate-trace/2
 property: deleted-keys-stay-deleted
 says: "returning-key: A replica that is away for longer than delete.retention.ms misses a tombstone or a transaction marker."
 model: compaction

@@ -8,6 +8,7 @@
 # The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/returning-producer.yaml
 
+format: quorate-trace/2
 property: one-instance-per-epoch
 says: "returning-producer: A fenced producer gets its successor's epoch when it aborts, if that successor has an older client. A record that it then commits can be lost."
 model: transactions

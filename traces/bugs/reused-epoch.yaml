@@ -8,6 +8,7 @@
 # The trace has 11 steps.
 # See it happen: quorate replay traces/bugs/reused-epoch.yaml
 
+format: quorate-trace/2
 property: acknowledgements-need-min-insync-replicas
 says: "reused-epoch: A leader that loses records during a controller failover leads again in the same epoch, and acknowledges new records that its followers never fetch."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/revived-producer.yaml
 
+format: quorate-trace/2
 property: successors-fence
 says: "revived-producer: A fenced producer that requests its next epoch after its transactional id has expired gets a new producer id, and can commit again."
 model: transactions

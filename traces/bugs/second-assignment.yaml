@@ -8,6 +8,7 @@
 # The trace has 5 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/bugs/second-assignment.yaml
 
+format: quorate-trace/2
 property: groups-settle
 says: "second-assignment: If the leader of a classic group assigns twice in one generation, the members get the first assignment, and a new partition stays unassigned."
 model: consumer-groups

@@ -7,6 +7,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/self-fencing.yaml
 
+format: quorate-trace/2
 property: consumers-fail-for-a-reason
 says: "self-fencing: A static KIP-848 member fails if the response to its first heartbeat is lost."
 model: consumer-groups

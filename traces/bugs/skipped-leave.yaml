@@ -7,6 +7,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/bugs/skipped-leave.yaml
 
+format: quorate-trace/2
 property: no-needless-wait
 says: "skipped-leave: A fenced KIP-848 consumer closes without leaving, so its partitions are unread until its session times out."
 model: consumer-groups

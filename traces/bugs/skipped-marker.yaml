@@ -9,6 +9,7 @@
 # The trace has 2 steps, and 10 after faults stop.
 # See it happen: quorate replay traces/bugs/skipped-marker.yaml
 
+format: quorate-trace/2
 property: transactions-end
 says: "skipped-marker: A transaction coordinator that has just started has no metadata yet, so it treats a partition as deleted. It skips the marker, and the transaction hangs."
 model: cluster

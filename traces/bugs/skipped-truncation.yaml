@@ -8,6 +8,7 @@
 # The trace has 11 steps.
 # See it happen: quorate replay traces/bugs/skipped-truncation.yaml
 
+format: quorate-trace/2
 property: in-sync-replicas-hold-acknowledged-records
 says: "skipped-truncation: Deleting records hides where a leader epoch starts, so a follower joins the ISR with a record that it should have truncated."
 model: cluster

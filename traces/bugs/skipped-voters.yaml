@@ -8,6 +8,7 @@
 # The trace has 13 steps.
 # See it happen: quorate replay traces/bugs/skipped-voters.yaml
 
+format: quorate-trace/2
 property: committed-metadata-stays
 says: "skipped-voters: After a truncation, a controller skips changes of the voters, so a minority can elect it and committed metadata is lost."
 model: kraft

@@ -8,6 +8,7 @@
 # The trace has 17 steps.
 # See it happen: quorate replay traces/bugs/snapshot-duplicate.yaml
 
+format: quorate-trace/2
 property: idempotent-records-appear-once
 says: "snapshot-duplicate: An idempotent producer's pipelined batches are stored again if they are retried at a leader that has restarted, because it remembers only the last one."
 model: kraft

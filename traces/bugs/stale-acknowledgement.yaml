@@ -8,6 +8,7 @@
 # The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/stale-acknowledgement.yaml
 
+format: quorate-trace/2
 property: acknowledged-writes-survive
 says: "stale-acknowledgement: A leader still counts a follower's acknowledgement of a proposal that the follower has truncated, so it can commit a write that only it has."
 model: zookeeper

@@ -9,6 +9,7 @@
 # The trace has 4 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/stale-elr-index.yaml
 
+format: quorate-trace/2
 property: brokers-register
 says: "stale-elr-index: A crashed broker cannot register if it was in a topic's ELR when min.insync.replicas changed, and the topic was later deleted."
 model: kraft

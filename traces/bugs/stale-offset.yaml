@@ -9,6 +9,7 @@
 # The trace has 27 steps.
 # See it happen: quorate replay traces/bugs/stale-offset.yaml
 
+format: quorate-trace/2
 property: processed-once
 says: "stale-offset: A consumer gets a stale committed offset from a deposed group coordinator, so a transactional application processes a record twice."
 model: kraft

@@ -8,6 +8,7 @@
 # The trace has 10 steps.
 # See it happen: quorate replay traces/bugs/stale-sequence.yaml
 
+format: quorate-trace/2
 property: producers-fail-for-a-reason
 says: "stale-sequence: With a KIP-98 producer, a late duplicate of a record makes the leader reject the first record of the next transaction as out of order."
 model: transactions

@@ -7,6 +7,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/stalled-reassignment.yaml
 
+format: quorate-trace/2
 property: reassignments-complete
 says: "stalled-reassignment: A reassignment of a partition without a leader is not completed when a replica outside the ISR is elected."
 model: kraft

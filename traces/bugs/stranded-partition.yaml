@@ -8,6 +8,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/stranded-partition.yaml
 
+format: quorate-trace/2
 property: groups-settle
 says: "stranded-partition: After a downgrade to the classic protocol, nobody reads a partition, and the group looks stable."
 model: consumer-groups

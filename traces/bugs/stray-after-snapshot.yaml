@@ -7,6 +7,7 @@
 # The trace has 3 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/stray-after-snapshot.yaml
 
+format: quorate-trace/2
 property: removed-replicas-stop
 says: "stray-after-snapshot: A running broker that learns from a metadata snapshot that a partition has moved away keeps its replica, and can keep acting as its leader."
 model: kraft

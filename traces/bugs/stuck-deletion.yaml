@@ -8,6 +8,7 @@
 # The trace has 4 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/bugs/stuck-deletion.yaml
 
+format: quorate-trace/2
 property: deletions-complete
 says: "stuck-deletion: A topic that is deleted during a reassignment stays forever if its leader and the controller fail."
 model: cluster

@@ -9,6 +9,7 @@
 # The trace has 12 steps.
 # See it happen: quorate replay traces/bugs/torn-transaction.yaml
 
+format: quorate-trace/2
 property: one-outcome
 says: "torn-transaction: A new transaction coordinator acts on an unreplicated commit decision. Its successor lacks it and aborts, so consumers read part of the transaction."
 model: transactions

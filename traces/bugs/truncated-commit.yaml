@@ -8,6 +8,7 @@
 # The trace has 14 steps.
 # See it happen: quorate replay traces/bugs/truncated-commit.yaml
 
+format: quorate-trace/2
 property: acknowledged-writes-survive
 says: "truncated-commit: A leader makes a follower truncate transactions that are already committed, because the leader itself has not applied them yet."
 model: zookeeper

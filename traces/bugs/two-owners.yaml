@@ -8,6 +8,7 @@
 # The trace has 11 steps.
 # See it happen: quorate replay traces/bugs/two-owners.yaml
 
+format: quorate-trace/2
 property: members-do-not-overlap
 says: "two-owners: With KIP-848 and without any fault, two members own one partition."
 model: consumer-groups

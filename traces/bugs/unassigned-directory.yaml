@@ -8,6 +8,7 @@
 # The trace has 3 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/unassigned-directory.yaml
 
+format: quorate-trace/2
 property: partitions-get-leaders
 says: "unassigned-directory: A broker does not report the log directory of a replica that a reassignment adds, so that replica stays the leader after its disk has failed."
 model: kraft

@@ -8,6 +8,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/unattached-fetch.yaml
 
+format: quorate-trace/2
 property: controllers-do-not-fail
 says: "unattached-fetch: A restarted controller exits if its leader is not among its voters, and responds to its first fetch."
 model: kraft

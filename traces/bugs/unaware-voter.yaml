@@ -8,6 +8,7 @@
 # The trace has 4 steps, and 3 after faults stop, and then an endless loop of 3.
 # See it happen: quorate replay traces/bugs/unaware-voter.yaml
 
+format: quorate-trace/2
 property: majorities-elect-a-leader
 says: "unaware-voter: A new voter that has not yet read its own addition rejects every pre-vote after the leader is gone, so a running majority elects nobody."
 model: kraft

@@ -7,6 +7,7 @@
 # The trace has 2 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/bugs/unchecked-leader.yaml
 
+format: quorate-trace/2
 property: quorum-leaders-have-a-majority
 says: "unchecked-leader: A leader that removes itself from a two-voter quorum keeps leading if it loses the other voter before the removal commits."
 model: kraft

@@ -9,6 +9,7 @@
 # The trace has 3 steps, and 31 after faults stop.
 # See it happen: quorate replay traces/bugs/undone-reassignment.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "undone-reassignment: Adding partitions during a reassignment writes the old assignment back, which undoes the move and leaves a stray replica."
 model: cluster

@@ -8,6 +8,7 @@
 # The trace has 3 steps, and 5 after faults stop.
 # See it happen: quorate replay traces/bugs/unfenced-offline-leader.yaml
 
+format: quorate-trace/2
 property: partitions-get-leaders
 says: "unfenced-offline-leader: A heartbeat that unfences a broker and reports its failed disk makes that broker the leader of partitions on the disk."
 model: kraft

@@ -8,6 +8,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/bugs/unfinished-reassignment.yaml
 
+format: quorate-trace/2
 property: reassignments-complete
 says: "unfinished-reassignment: A reassignment away from a dead broker stays open after an unclean election has made its target the leader."
 model: cluster

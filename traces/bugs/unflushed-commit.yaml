@@ -8,6 +8,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/bugs/unflushed-commit.yaml
 
+format: quorate-trace/2
 property: committed-metadata-stays
 says: "unflushed-commit: The only voter of a quorum commits a record before it is on disk, so a power failure can undo an acknowledged change."
 model: kraft

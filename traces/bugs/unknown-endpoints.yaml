@@ -8,6 +8,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/unknown-endpoints.yaml
 
+format: quorate-trace/2
 property: controllers-do-not-fail
 says: "unknown-endpoints: A controller exits if it learns of the resignation of a leader that is not among its own voters."
 model: kraft

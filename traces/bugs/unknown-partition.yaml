@@ -8,6 +8,7 @@
 # The trace has 4 steps, and 8 after faults stop.
 # See it happen: quorate replay traces/bugs/unknown-partition.yaml
 
+format: quorate-trace/2
 property: replicas-catch-up
 says: "unknown-partition: A deposed controller rejects the ISR change of a partition that its successor has created, and the leader never retries."
 model: cluster

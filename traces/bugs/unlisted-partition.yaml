@@ -8,6 +8,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/bugs/unlisted-partition.yaml
 
+format: quorate-trace/2
 property: open-transactions-are-listed
 says: "unlisted-partition: A new transaction coordinator confirms a partition whose addition is not committed. Its successor lacks the partition, which gets no marker."
 model: transactions

@@ -8,6 +8,7 @@
 # The trace has 14 steps.
 # See it happen: quorate replay traces/bugs/unnoticed-truncation.yaml
 
+format: quorate-trace/2
 property: consumers-notice-truncation
 says: "unnoticed-truncation: After an unclean election, a consumer does not notice that records it has read were replaced by records of an older leader epoch."
 model: kraft

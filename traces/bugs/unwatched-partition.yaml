@@ -7,6 +7,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/unwatched-partition.yaml
 
+format: quorate-trace/2
 property: groups-settle
 says: "unwatched-partition: A partition that is added while the static leader of a classic group restarts stays unassigned."
 model: consumer-groups

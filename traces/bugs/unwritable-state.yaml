@@ -8,6 +8,7 @@
 # The trace has 2 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/bugs/unwritable-state.yaml
 
+format: quorate-trace/2
 property: transactions-end
 says: "unwritable-state: After a downgrade to transaction.version 0, the coordinator cannot write the state of an id that has used KIP-890. Its producers fail, and an open transaction never ends."
 model: transactions

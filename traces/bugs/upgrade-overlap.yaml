@@ -7,6 +7,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/bugs/upgrade-overlap.yaml
 
+format: quorate-trace/2
 property: members-do-not-overlap
 says: "upgrade-overlap: An upgrade to KIP-848 reassigns a partition that a cooperative member is still revoking."
 model: consumer-groups

@@ -8,6 +8,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/bugs/vanished-group.yaml
 
+format: quorate-trace/2
 property: acknowledged-offsets-survive
 says: "vanished-group: One refused JoinGroup makes an empty KIP-848 group and its committed offsets disappear, until somebody joins afresh."
 model: consumer-groups

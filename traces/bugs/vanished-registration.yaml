@@ -8,6 +8,7 @@
 # The trace has 1 step, and 8 after faults stop.
 # See it happen: quorate replay traces/bugs/vanished-registration.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "vanished-registration: A broker stays unregistered if the znode of its last session expires while the broker registers again."
 model: cluster

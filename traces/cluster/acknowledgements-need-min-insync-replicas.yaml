@@ -2,6 +2,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/cluster/acknowledgements-need-min-insync-replicas.yaml
 
+format: quorate-trace/2
 property: acknowledgements-need-min-insync-replicas
 says: "A record is acknowledged with acks=all only if at least min.insync.replicas replicas have stored it, or all replicas if there are fewer. Wrong here: acks=all does not require min.insync.replicas"
 model: cluster

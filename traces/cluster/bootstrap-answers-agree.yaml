@@ -2,6 +2,7 @@
 # The trace has 1 step, and 39 after faults stop.
 # See it happen: quorate replay traces/cluster/bootstrap-answers-agree.yaml
 
+format: quorate-trace/2
 property: bootstrap-answers-agree
 says: "Once faults stop, every broker gives a new client the same complete list of brokers and partition leaders. Topics that are being deleted do not count. Wrong here: a broker that starts gets no metadata"
 model: cluster

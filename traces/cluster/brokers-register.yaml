@@ -2,6 +2,7 @@
 # The trace has 1 step, and 20 after faults stop.
 # See it happen: quorate replay traces/cluster/brokers-register.yaml
 
+format: quorate-trace/2
 property: brokers-register
 says: "Once faults stop, every running broker is registered, and may lead. Wrong here: a broker never connects again after a failed authentication (KAFKA-7987)"
 model: cluster

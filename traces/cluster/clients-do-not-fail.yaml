@@ -2,6 +2,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/cluster/clients-do-not-fail.yaml
 
+format: quorate-trace/2
 property: clients-do-not-fail
 says: "No response makes a client throw an exception, fail a send because of its sequence number, or move to a negative offset. Wrong here: a producer fails a send because the leader has forgotten the producer (aiokafka, issue 510)"
 model: cluster

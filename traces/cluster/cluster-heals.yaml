@@ -2,6 +2,7 @@
 # The trace has 6 steps, and 12 after faults stop.
 # See it happen: quorate replay traces/cluster/cluster-heals.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "Once faults stop, the cluster recovers. Wrong here: the controller does not notice a broker that has restarted between two reads (KAFKA-7235)"
 model: cluster

@@ -2,6 +2,7 @@
 # The trace has 9 steps.
 # See it happen: quorate replay traces/cluster/consumers-notice-truncation.yaml
 
+format: quorate-trace/2
 property: consumers-notice-truncation
 says: "A consumer continues right after the last record it read, or detects that record's truncation, unless the topic was recreated or an in-sync replica lost data on disk. Wrong here: consumers keep reading after a leader change without checking whether their last record still exists (before KIP-320)"
 model: cluster

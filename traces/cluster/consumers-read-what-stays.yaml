@@ -2,6 +2,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/cluster/consumers-read-what-stays.yaml
 
+format: quorate-trace/2
 property: consumers-read-what-stays
 says: "After a consumer has read a record, every later read at the same offset returns the same record, unless the topic was recreated or an in-sync replica lost data on disk. Wrong here: consumers read to the end of the leader's log"
 model: cluster

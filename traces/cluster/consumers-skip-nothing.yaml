@@ -2,6 +2,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/cluster/consumers-skip-nothing.yaml
 
+format: quorate-trace/2
 property: consumers-skip-nothing
 says: "A consumer that starts in a new partition or a recreated topic, or resets its offset, reads all of the partition's records. Wrong here: a consumer starts at the end of a partition that is new to it (the default of auto.offset.reset)"
 model: cluster

@@ -2,6 +2,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/cluster/deleted-topics-stay-deleted-2.yaml
 
+format: quorate-trace/2
 property: deleted-topics-stay-deleted
 says: "A deleted topic stays deleted, and a new topic of the same name has none of its records. Wrong here: a deletion does not wait for dead brokers, and topics have no id"
 model: cluster

@@ -2,6 +2,7 @@
 # The trace has 2 steps, and 31 after faults stop.
 # See it happen: quorate replay traces/cluster/deletions-complete.yaml
 
+format: quorate-trace/2
 property: deletions-complete
 says: "Once faults stop, topic deletion completes. It may wait for a broker that is gone, or for a failed disk. Wrong here: a new controller does not continue the deletion of a topic (KAFKA-1681)"
 model: cluster

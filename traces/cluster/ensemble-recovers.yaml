@@ -2,6 +2,7 @@
 # The trace has 1 step, and 9 after faults stop.
 # See it happen: quorate replay traces/cluster/ensemble-recovers.yaml
 
+format: quorate-trace/2
 property: ensemble-recovers
 says: "Once faults stop, all ZooKeeper servers serve the same tree under one leader. Wrong here: a server that returns after an election is rejected by the leader"
 model: cluster

@@ -2,6 +2,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/cluster/epochs-never-fall.yaml
 
+format: quorate-trace/2
 property: epochs-never-fall
 says: "Every leader change bumps the leader epoch, and no epoch ever decreases in the metadata or in a running process. Wrong here: an election does not raise the leader epoch"
 model: cluster

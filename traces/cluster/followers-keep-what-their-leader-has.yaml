@@ -2,6 +2,7 @@
 # The trace has 15 steps.
 # See it happen: quorate replay traces/cluster/followers-keep-what-their-leader-has.yaml
 
+format: quorate-trace/2
 property: followers-keep-what-their-leader-has
 says: "A follower never truncates a record that the leader of its epoch has, unless the leader lost data on disk. Wrong here: a follower whose offset was out of range starts again at the beginning of the leader's log, though that log has only grown (before KAFKA-2143)"
 model: cluster

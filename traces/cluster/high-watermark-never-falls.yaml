@@ -2,6 +2,7 @@
 # The trace has 12 steps.
 # See it happen: quorate replay traces/cluster/high-watermark-never-falls.yaml
 
+format: quorate-trace/2
 property: high-watermark-never-falls
 says: "A leader's high watermark never decreases while it leads, and never exceeds its log end offset. Wrong here: a follower can join the ISR however far it is behind, and the leader then lowers its high watermark"
 model: cluster

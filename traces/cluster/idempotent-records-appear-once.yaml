@@ -2,6 +2,7 @@
 # The trace has 13 steps.
 # See it happen: quorate replay traces/cluster/idempotent-records-appear-once.yaml
 
+format: quorate-trace/2
 property: idempotent-records-appear-once
 says: "Below a leader's high watermark, every record is stored once, and an idempotent producer's records are in send order, unless an in-sync replica lost data on disk. Wrong here: a leader treats a duplicate batch as a sequence gap, so the producer renumbers the batch"
 model: cluster

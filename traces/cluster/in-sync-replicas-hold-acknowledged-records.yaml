@@ -2,6 +2,7 @@
 # The trace has 12 steps.
 # See it happen: quorate replay traces/cluster/in-sync-replicas-hold-acknowledged-records.yaml
 
+format: quorate-trace/2
 property: in-sync-replicas-hold-acknowledged-records
 says: "Every in-sync replica has all records acknowledged with acks=all, unless it lost them on disk. Wrong here: followers truncate to their own high watermark (before KIP-101)"
 model: cluster

@@ -2,6 +2,7 @@
 # The trace has 0 steps.
 # See it happen: quorate replay traces/cluster/isr-within-replicas-2.yaml
 
+format: quorate-trace/2
 property: isr-within-replicas
 says: "A partition's replicas are on different brokers, its ISR contains only replicas, and its leader is in the ISR. With ZooKeeper, the ISR always contains a replica, and may include a broker from a just-withdrawn reassignment. Wrong here: two replicas of a partition can be on the same broker"
 model: cluster

@@ -2,6 +2,7 @@
 # The trace has 15 steps.
 # See it happen: quorate replay traces/cluster/isr-within-replicas.yaml
 
+format: quorate-trace/2
 property: isr-within-replicas
 says: "A partition's replicas are on different brokers, its ISR contains only replicas, and its leader is in the ISR. With ZooKeeper, the ISR always contains a replica, and may include a broker from a just-withdrawn reassignment. Wrong here: a dead leader that nobody can replace leaves the ISR and stays the leader"
 model: cluster

@@ -2,6 +2,7 @@
 # The trace has 9 steps.
 # See it happen: quorate replay traces/cluster/latest-offsets-never-fall.yaml
 
+format: quorate-trace/2
 property: latest-offsets-never-fall
 says: "The latest offset that clients get for a partition never decreases, unless the topic was recreated or an in-sync replica lost data on disk. Wrong here: a new leader returns its high watermark as the latest offset, however far it is behind (before KIP-207)"
 model: cluster

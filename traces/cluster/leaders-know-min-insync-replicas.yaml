@@ -2,6 +2,7 @@
 # The trace has 3 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/cluster/leaders-know-min-insync-replicas.yaml
 
+format: quorate-trace/2
 property: leaders-know-min-insync-replicas
 says: "Once faults stop, every leader uses its topic's stored min.insync.replicas. Wrong here: a broker misses a configuration change while it creates a log (KAFKA-8813)"
 model: cluster

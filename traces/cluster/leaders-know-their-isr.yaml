@@ -2,6 +2,7 @@
 # The trace has 5 steps, and 17 after faults stop.
 # See it happen: quorate replay traces/cluster/leaders-know-their-isr.yaml
 
+format: quorate-trace/2
 property: leaders-know-their-isr
 says: "Once faults stop, every leader knows its partition's stored ISR. Wrong here: a controller that has lost its connection does not recognize its own write, and the leader waits forever"
 model: cluster

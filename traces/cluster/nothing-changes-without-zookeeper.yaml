@@ -2,6 +2,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/cluster/nothing-changes-without-zookeeper.yaml
 
+format: quorate-trace/2
 property: nothing-changes-without-zookeeper
 says: "Without a ZooKeeper majority no topic is created or deleted, and no configuration changes. Wrong here: two of four ZooKeeper servers commit a write"
 model: cluster

@@ -2,6 +2,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/cluster/one-controller-acts.yaml
 
+format: quorate-trace/2
 property: one-controller-acts
 says: "In each controller epoch the writes of at most one controller take effect, and a replaced controller changes nothing. Wrong here: controllers write without checking that no other one has been elected (before KAFKA-6082)"
 model: cluster

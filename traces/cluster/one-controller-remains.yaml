@@ -2,6 +2,7 @@
 # The trace has 1 step.
 # See it happen: quorate replay traces/cluster/one-controller-remains.yaml
 
+format: quorate-trace/2
 property: one-controller-remains
 says: "Once faults stop, exactly one broker is the controller, if any broker runs. Wrong here: a controller resigns after a failed authentication, and keeps /controller (KAFKA-13461)"
 model: cluster

@@ -2,6 +2,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/cluster/one-leader-per-epoch.yaml
 
+format: quorate-trace/2
 property: one-leader-per-epoch
 says: "A partition has at most one leader in each leader epoch. Wrong here: an election does not raise the leader epoch"
 model: cluster

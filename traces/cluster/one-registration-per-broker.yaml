@@ -2,6 +2,7 @@
 # The trace has 1 step.
 # See it happen: quorate replay traces/cluster/one-registration-per-broker.yaml
 
+format: quorate-trace/2
 property: one-registration-per-broker
 says: "A broker stays registered under its ID as long as it keeps its session. Wrong here: a second broker takes over a registered id"
 model: cluster

@@ -2,6 +2,7 @@
 # The trace has 1 step.
 # See it happen: quorate replay traces/cluster/orderly-stops-hand-over.yaml
 
+format: quorate-trace/2
 property: orderly-stops-hand-over
 says: "If nothing else has happened, a controlled shutdown first moves each of the broker's leaderships to another in-sync replica. Wrong here: a broker shuts down without asking the controller"
 model: cluster

@@ -2,6 +2,7 @@
 # The trace has 1 step, and 1 after faults stop.
 # See it happen: quorate replay traces/cluster/partitions-are-led.yaml
 
+format: quorate-trace/2
 property: partitions-are-led
 says: "While faults last, every partition eventually has a leader. Wrong here: a partition has one replica, and its broker is gone"
 model: cluster

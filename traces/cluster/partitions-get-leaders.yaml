@@ -2,6 +2,7 @@
 # The trace has 2 steps, and 14 after faults stop.
 # See it happen: quorate replay traces/cluster/partitions-get-leaders.yaml
 
+format: quorate-trace/2
 property: partitions-get-leaders
 says: "Once faults stop, a partition has a leader if an in-sync replica or all replicas are running. No dead broker stays leader if there is a controller. Wrong here: a new controller leaves the replicas of dead brokers as they are (KAFKA-3143)"
 model: cluster

@@ -2,6 +2,7 @@
 # The trace has 1 step, and 1 after faults stop.
 # See it happen: quorate replay traces/cluster/reads-go-on.yaml
 
+format: quorate-trace/2
 property: reads-go-on
 says: "While faults last, a new client eventually reaches every partition leader for reads. Wrong here: a partition has one replica, and its broker is gone"
 model: cluster

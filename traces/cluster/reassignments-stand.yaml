@@ -2,6 +2,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/cluster/reassignments-stand.yaml
 
+format: quorate-trace/2
 property: reassignments-stand
 says: "Once a reassignment is accepted, only a later request can replace it. Wrong here: a controller that resigns keeps its reassignments, and starts them again when it is next elected (before KAFKA-5310)"
 model: cluster

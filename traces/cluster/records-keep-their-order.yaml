@@ -2,6 +2,7 @@
 # The trace has 14 steps.
 # See it happen: quorate replay traces/cluster/records-keep-their-order.yaml
 
+format: quorate-trace/2
 property: records-keep-their-order
 says: "Below a leader's high watermark, a single producer's records are in the order first sent, unless an in-sync replica lost data on disk. Duplicates and logs shortened by retention are exempt. Wrong here: a producer without idempotence has two requests in flight for one partition, and retries them"
 model: cluster

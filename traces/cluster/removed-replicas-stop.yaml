@@ -2,6 +2,7 @@
 # The trace has 2 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/cluster/removed-replicas-stop.yaml
 
+format: quorate-trace/2
 property: removed-replicas-stop
 says: "Once faults stop, no broker leads or fetches a partition not assigned to it. Wrong here: a broker rejects StopReplica with the replica's current epoch (KAFKA-13972)"
 model: cluster

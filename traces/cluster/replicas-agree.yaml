@@ -2,6 +2,7 @@
 # The trace has 18 steps.
 # See it happen: quorate replay traces/cluster/replicas-agree.yaml
 
+format: quorate-trace/2
 property: replicas-agree
 says: "Replicas of a partition agree on every record below their high watermarks, unless an in-sync replica lost data on disk. Wrong here: followers do not truncate"
 model: cluster

@@ -2,6 +2,7 @@
 # The trace has 4 steps, and 7 after faults stop.
 # See it happen: quorate replay traces/cluster/replicas-catch-up.yaml
 
+format: quorate-trace/2
 property: replicas-catch-up
 says: "Once faults stop, the ISR of a partition with a leader has all running replicas, and only replicas. They have the leader's log and high watermark. Wrong here: the controller sends each request only once (KAFKA-1187)"
 model: cluster

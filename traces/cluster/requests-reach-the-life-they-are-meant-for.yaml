@@ -2,6 +2,7 @@
 # The trace has 12 steps.
 # See it happen: quorate replay traces/cluster/requests-reach-the-life-they-are-meant-for.yaml
 
+format: quorate-trace/2
 property: requests-reach-the-life-they-are-meant-for
 says: "A re-registered broker ignores controller requests meant for its earlier registration. Wrong here: brokers do not check the broker epoch in control requests (before KIP-380)"
 model: cluster

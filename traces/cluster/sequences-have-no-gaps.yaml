@@ -2,6 +2,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/cluster/sequences-have-no-gaps.yaml
 
+format: quorate-trace/2
 property: sequences-have-no-gaps
 says: "In a leader's log, no batch of an idempotent producer skips a sequence number. Wrong here: a leader that has lost a batch accepts the next one"
 model: cluster

@@ -2,6 +2,7 @@
 # The trace has 9 steps.
 # See it happen: quorate replay traces/cluster/stopping-brokers-stay-out-of-isrs.yaml
 
+format: quorate-trace/2
 property: stopping-brokers-stay-out-of-isrs
 says: "No broker joins an ISR while the last elected controller is shutting it down. Wrong here: a controller accepts an ISR with a broker that is shutting down (before KAFKA-14140)"
 model: cluster

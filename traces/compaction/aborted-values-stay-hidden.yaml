@@ -2,6 +2,7 @@
 # The trace has 9 steps.
 # See it happen: quorate replay traces/compaction/aborted-values-stay-hidden.yaml
 
+format: quorate-trace/2
 property: aborted-values-stay-hidden
 says: "A read_committed consumer receives no record of an aborted or open transaction. Wrong here: a follower misses an abort marker, which a record with the same key has replaced"
 model: compaction

@@ -2,6 +2,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/compaction/compaction-frees-space.yaml
 
+format: quorate-trace/2
 property: compaction-frees-space
 says: "A cleaning pass leaves at most one record per key, no aborted record, and no tombstone whose time is up. Wrong here: the cleaner never removes a tombstone"
 model: compaction

@@ -2,6 +2,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/compaction/deleted-keys-stay-deleted.yaml
 
+format: quorate-trace/2
 property: deleted-keys-stay-deleted
 says: "A consumer ends up without a deleted key, if it reaches the tombstone within delete.retention.ms. Wrong here: the first pass removes a tombstone"
 model: compaction

@@ -2,6 +2,7 @@
 # The trace has 4 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/compaction/followers-cross-gaps.yaml
 
+format: quorate-trace/2
 property: followers-cross-gaps
 says: "Once faults stop, each follower reaches the end of its leader's log, and is in the ISR. Wrong here: a follower accepts only a batch that begins at its log end"
 model: compaction

@@ -2,6 +2,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/compaction/latest-values-survive.yaml
 
+format: quorate-trace/2
 property: latest-values-survive
 says: "A consumer ends up with the latest acknowledged value of each key, unless retention has deleted it. Wrong here: an aborted record replaces the value of its key"
 model: compaction

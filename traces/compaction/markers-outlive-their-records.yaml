@@ -2,6 +2,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/compaction/markers-outlive-their-records.yaml
 
+format: quorate-trace/2
 property: markers-outlive-their-records
 says: "A cleaning pass removes a transaction marker only if the log has no batch of that transaction. Wrong here: the cleaner looks for the records of a marker only in its own segment"
 model: compaction

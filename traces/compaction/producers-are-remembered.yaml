@@ -2,6 +2,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/compaction/producers-are-remembered.yaml
 
+format: quorate-trace/2
 property: producers-are-remembered
 says: "Each in-sync replica recognises a retry of a producer's last batch, until the producer's id expires. Wrong here: the cleaner removes the last batch of an active producer"
 model: compaction

@@ -2,6 +2,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/compaction/readers-reach-the-end.yaml
 
+format: quorate-trace/2
 property: readers-reach-the-end
 says: "On each in-sync replica, a read_committed consumer gets past all finished transactions and all gaps. Wrong here: a consumer does not get past an empty batch"
 model: compaction

@@ -2,6 +2,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/compaction/replicas-agree-on-keys.yaml
 
+format: quorate-trace/2
 property: replicas-agree-on-keys
 says: "A read_committed consumer ends up with the same keys and values on each in-sync replica. Wrong here: a replica compacts the records of an open transaction"
 model: compaction

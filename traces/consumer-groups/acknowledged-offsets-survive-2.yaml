@@ -2,6 +2,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/consumer-groups/acknowledged-offsets-survive-2.yaml
 
+format: quorate-trace/2
 property: acknowledged-offsets-survive
 says: "The coordinator keeps an acknowledged offset until another commit replaces it, or it expires while no member subscribes to its topic. Wrong here: the offset of a running consumer expires"
 model: consumer-groups

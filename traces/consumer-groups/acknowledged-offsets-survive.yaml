@@ -2,6 +2,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/consumer-groups/acknowledged-offsets-survive.yaml
 
+format: quorate-trace/2
 property: acknowledged-offsets-survive
 says: "The coordinator keeps an acknowledged offset until another commit replaces it. Wrong here: the coordinator acknowledges an offset before it is replicated"
 model: consumer-groups

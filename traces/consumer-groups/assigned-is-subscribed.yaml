@@ -2,6 +2,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/consumer-groups/assigned-is-subscribed.yaml
 
+format: quorate-trace/2
 property: assigned-is-subscribed
 says: "With the consumer protocol, no heartbeat leaves a member assigned to a topic that it has unsubscribed from. Wrong here: an unsubscribed topic stays assigned"
 model: consumer-groups

@@ -2,6 +2,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/consumer-groups/clean-handover.yaml
 
+format: quorate-trace/2
 property: clean-handover
 says: "A record is processed twice only if a consumer could not commit it, or a late commit has lowered the offset. Wrong here: a consumer gives up its partitions without a commit"
 model: consumer-groups

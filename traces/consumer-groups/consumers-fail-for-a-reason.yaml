@@ -2,6 +2,7 @@
 # The trace has 9 steps.
 # See it happen: quorate replay traces/consumer-groups/consumers-fail-for-a-reason.yaml
 
+format: quorate-trace/2
 property: consumers-fail-for-a-reason
 says: "A consumer fails only if another process used its instance id, the group is full, or the members share no assignor. Wrong here: the group leader throws on a stale ownership claim"
 model: consumer-groups

@@ -2,6 +2,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/consumer-groups/coordinators-load.yaml
 
+format: quorate-trace/2
 property: coordinators-load
 says: "A group never has two members with one instance id, which would keep a new coordinator from loading it. Wrong here: a static member joins without replacing its predecessor"
 model: consumer-groups

@@ -2,6 +2,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/consumer-groups/evictions-end.yaml
 
+format: quorate-trace/2
 property: evictions-end
 says: "No record repeatedly makes its consumer exceed max.poll.interval.ms. Wrong here: every poll takes longer than max.poll.interval.ms"
 model: consumer-groups

@@ -2,6 +2,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/consumer-groups/groups-settle.yaml
 
+format: quorate-trace/2
 property: groups-settle
 says: "Once faults stop, the members are the running consumers, and each subscribed partition has one owner that reads it to its end. Wrong here: a downgrade never rebalances"
 model: consumer-groups

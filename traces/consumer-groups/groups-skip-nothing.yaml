@@ -2,6 +2,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/consumer-groups/groups-skip-nothing.yaml
 
+format: quorate-trace/2
 property: groups-skip-nothing
 says: "Once a group starts reading a partition, it skips no unprocessed record. Wrong here: a background thread commits what the handler has not finished"
 model: consumer-groups

@@ -2,6 +2,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/consumer-groups/members-are-kept.yaml
 
+format: quorate-trace/2
 property: members-are-kept
 says: "A consumer loses its partitions, or has a commit permanently rejected, only if a fault has affected its own membership. Wrong here: a commit needs the exact member epoch"
 model: consumer-groups

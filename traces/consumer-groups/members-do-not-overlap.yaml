@@ -2,6 +2,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/consumer-groups/members-do-not-overlap.yaml
 
+format: quorate-trace/2
 property: members-do-not-overlap
 says: "No two members own one partition. A timed-out consumer is exempt until it rejoins without partitions, or agrees with the coordinator again. Wrong here: a member gets a partition that another has not revoked"
 model: consumer-groups

@@ -2,6 +2,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/consumer-groups/no-needless-wait.yaml
 
+format: quorate-trace/2
 property: no-needless-wait
 says: "A group times out only unused member ids, consumers that are stalled, and members that could not leave. Wrong here: each retry of a join adds a member"
 model: consumer-groups

@@ -2,6 +2,7 @@
 # The trace has 1 step.
 # See it happen: quorate replay traces/consumer-groups/one-holder-per-epoch.yaml
 
+format: quorate-trace/2
 property: one-holder-per-epoch
 says: "A partition moves to another member only with a new generation or member epoch. A static member's replacement counts as the same member. Wrong here: a rebalance keeps the generation"
 model: consumer-groups

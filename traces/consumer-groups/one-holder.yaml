@@ -2,6 +2,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/consumer-groups/one-holder.yaml
 
+format: quorate-trace/2
 property: one-holder
 says: "The coordinator never assigns a partition to two members at once. Wrong here: a member gets a partition that another still holds"
 model: consumer-groups

@@ -2,6 +2,7 @@
 # The trace has 9 steps.
 # See it happen: quorate replay traces/consumer-groups/only-holders-commit-2.yaml
 
+format: quorate-trace/2
 property: only-holders-commit
 says: "The coordinator accepts no commit for a partition that another member holds. Wrong here: a classic group accepts a commit from an old generation"
 model: consumer-groups

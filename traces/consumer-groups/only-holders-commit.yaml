@@ -2,6 +2,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/consumer-groups/only-holders-commit.yaml
 
+format: quorate-trace/2
 property: only-holders-commit
 says: "The coordinator accepts no commit for a partition that another member holds. Wrong here: the coordinator accepts anybody's commit"
 model: consumer-groups

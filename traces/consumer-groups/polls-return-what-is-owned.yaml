@@ -2,6 +2,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/consumer-groups/polls-return-what-is-owned.yaml
 
+format: quorate-trace/2
 property: polls-return-what-is-owned
 says: "A poll returns records only from partitions that the consumer owns. Wrong here: a partition is revoked in the background"
 model: consumer-groups

@@ -2,6 +2,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/consumer-groups/starts-at-the-committed-offset.yaml
 
+format: quorate-trace/2
 property: starts-at-the-committed-offset
 says: "A new owner starts at the committed offset. It applies auto.offset.reset only if the coordinator reports none. Wrong here: a failed request for the committed offset resets the position"
 model: consumer-groups

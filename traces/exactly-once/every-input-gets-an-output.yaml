@@ -2,6 +2,7 @@
 # The trace has 3 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/exactly-once/every-input-gets-an-output.yaml
 
+format: quorate-trace/2
 property: every-input-gets-an-output
 says: "Once faults stop, each input record that a running instance subscribes to has a readable output and a committed offset. Wrong here: the application does not rewind after an abort"
 model: exactly-once

@@ -2,6 +2,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/exactly-once/offsets-follow-outputs.yaml
 
+format: quorate-trace/2
 property: offsets-follow-outputs
 says: "Each input record below the group's committed offset has an output that is not aborted. Wrong here: a producer commits its offset although it has rejected the output"
 model: exactly-once

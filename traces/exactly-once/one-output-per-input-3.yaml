@@ -2,6 +2,7 @@
 # The trace has 10 steps.
 # See it happen: quorate replay traces/exactly-once/one-output-per-input-3.yaml
 
+format: quorate-trace/2
 property: one-output-per-input
 says: "No input record has two committed outputs, however its partition moves between the members. Wrong here: the group does not check the generation in TxnOffsetCommit"
 model: exactly-once

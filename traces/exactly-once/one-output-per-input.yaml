@@ -2,6 +2,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/exactly-once/one-output-per-input.yaml
 
+format: quorate-trace/2
 property: one-output-per-input
 says: "No input record has two committed outputs, however its partition moves between the members. Wrong here: OffsetFetch ignores pending offsets"
 model: exactly-once

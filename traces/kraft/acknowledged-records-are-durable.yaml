@@ -2,6 +2,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/kraft/acknowledged-records-are-durable.yaml
 
+format: quorate-trace/2
 property: acknowledged-records-are-durable
 says: "A record acknowledged with acks=all stays on some replica, and every later leader has it, unless an unclean election or more faults than min.insync.replicas tolerates have cost that record. Wrong here: a broker that has lost its unflushed records stays eligible"
 model: kraft

@@ -2,6 +2,7 @@
 # The trace has 13 steps.
 # See it happen: quorate replay traces/kraft/acknowledged-records-survive.yaml
 
+format: quorate-trace/2
 property: acknowledged-records-survive
 says: "A record acknowledged with acks=all is in the log of every later leader, unless an in-sync replica lost it on disk. With KRaft, that includes a last known leader elected because no replica is eligible. Wrong here: a leader forgets its pending ISR when it learns of the previous change"
 model: kraft

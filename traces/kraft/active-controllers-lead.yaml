@@ -2,6 +2,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/kraft/active-controllers-lead.yaml
 
+format: quorate-trace/2
 property: active-controllers-lead
 says: "The active controller leads the quorum, and has committed a record of its epoch. Wrong here: a restarted quorum leader is the active controller, though it no longer leads (KAFKA-17333)"
 model: kraft

@@ -2,6 +2,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/kraft/answered-is-committed.yaml
 
+format: quorate-trace/2
 property: answered-is-committed
 says: "A change acknowledged by a controller stays in the metadata log. No broker has an uncommitted registration or ISR. Wrong here: the controller responds before a majority has its records"
 model: kraft

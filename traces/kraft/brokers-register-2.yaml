@@ -2,6 +2,7 @@
 # The trace has 4 steps, and 6 after faults stop.
 # See it happen: quorate replay traces/kraft/brokers-register-2.yaml
 
+format: quorate-trace/2
 property: brokers-register
 says: "Once faults stop, every running broker is registered, and may lead. Wrong here: the controller tries to elect a last known leader that is no longer a replica"
 model: kraft

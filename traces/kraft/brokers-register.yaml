@@ -2,6 +2,7 @@
 # The trace has 4 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/kraft/brokers-register.yaml
 
+format: quorate-trace/2
 property: brokers-register
 says: "Once faults stop, every running broker is registered, and may lead. Wrong here: the controller's index keeps the eligible replicas that a change of min.insync.replicas has cleared"
 model: kraft

@@ -2,6 +2,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/kraft/brokers-wait-for-no-later-metadata.yaml
 
+format: quorate-trace/2
 property: brokers-wait-for-no-later-metadata
 says: "A heartbeat unfences a broker that has read its own registration. A controlled shutdown waits only until the other brokers have read of it, not for later metadata. Wrong here: a broker must have read all metadata to be unfenced (before KAFKA-13959)"
 model: kraft

@@ -2,6 +2,7 @@
 # The trace has 2 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/kraft/cluster-heals.yaml
 
+format: quorate-trace/2
 property: cluster-heals
 says: "Once faults stop, the cluster recovers. Wrong here: a new controller starts no sessions, so it never fences a broker that is already dead (KAFKA-18138)"
 model: kraft

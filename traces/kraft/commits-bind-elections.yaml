@@ -2,6 +2,7 @@
 # The trace has 9 steps.
 # See it happen: quorate replay traces/kraft/commits-bind-elections.yaml
 
+format: quorate-trace/2
 property: commits-bind-elections
 says: "Metadata is committed only when no voter that lacks it can win an election. Wrong here: a leader commits records of an older epoch because a majority has them"
 model: kraft

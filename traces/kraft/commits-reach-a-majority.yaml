@@ -2,6 +2,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/kraft/commits-reach-a-majority.yaml
 
+format: quorate-trace/2
 property: commits-reach-a-majority
 says: "Metadata is committed only when a majority of the voters has it. Wrong here: a leader that is being removed from the voters counts itself (KAFKA-16530)"
 model: kraft

@@ -2,6 +2,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/kraft/committed-metadata-is-durable.yaml
 
+format: quorate-trace/2
 property: committed-metadata-is-durable
 says: "Some controller has the committed metadata, also while nobody leads, unless half of the voters or more have lost their disks. Wrong here: the only voter commits a record before it is on disk"
 model: kraft

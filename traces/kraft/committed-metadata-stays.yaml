@@ -2,6 +2,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/kraft/committed-metadata-stays.yaml
 
+format: quorate-trace/2
 property: committed-metadata-stays
 says: "Committed metadata is never lost: every later quorum leader has it. Wrong here: controllers vote for a candidate whose log is behind theirs"
 model: kraft

@@ -2,6 +2,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/kraft/controllers-agree-on-leaders-2.yaml
 
+format: quorate-trace/2
 property: controllers-agree-on-leaders
 says: "Two controllers never know different leaders for the same quorum epoch. Wrong here: a controller does not store its vote, and votes for two candidates"
 model: kraft

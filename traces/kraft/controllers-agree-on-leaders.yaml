@@ -2,6 +2,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/kraft/controllers-agree-on-leaders.yaml
 
+format: quorate-trace/2
 property: controllers-agree-on-leaders
 says: "Two controllers never know different leaders for the same quorum epoch. Wrong here: a restarted leader votes for another one in the epoch that it has led (KAFKA-10661)"
 model: kraft

@@ -2,6 +2,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/kraft/controllers-do-not-fail.yaml
 
+format: quorate-trace/2
 property: controllers-do-not-fail
 says: "No message and no restart ends a controller with an exception. Wrong here: a leader rejects the late acknowledgement of a voter that it has removed"
 model: kraft

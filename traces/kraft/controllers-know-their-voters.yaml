@@ -2,6 +2,7 @@
 # The trace has 12 steps.
 # See it happen: quorate replay traces/kraft/controllers-know-their-voters.yaml
 
+format: quorate-trace/2
 property: controllers-know-their-voters
 says: "Every running controller acts on the voters that its own log lists. Wrong here: a controller does not read a change of the voters at an offset that it has truncated before"
 model: kraft

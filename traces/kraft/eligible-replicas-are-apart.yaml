@@ -2,6 +2,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/kraft/eligible-replicas-are-apart.yaml
 
+format: quorate-trace/2
 property: eligible-replicas-are-apart
 says: "Only replicas outside the ISR are eligible, and only while the ISR is smaller than min.insync.replicas. Wrong here: a replica that a reassignment removes stays eligible"
 model: kraft

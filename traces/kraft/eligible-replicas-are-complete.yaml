@@ -2,6 +2,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/kraft/eligible-replicas-are-complete.yaml
 
+format: quorate-trace/2
 property: eligible-replicas-are-complete
 says: "Every eligible leader replica holds all records acknowledged with acks=all. A broker that has lost some in a restart stays eligible only until it registers. Wrong here: replicas stay eligible when min.insync.replicas changes (KAFKA-16540)"
 model: kraft

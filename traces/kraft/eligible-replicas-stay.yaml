@@ -2,6 +2,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/kraft/eligible-replicas-stay.yaml
 
+format: quorate-trace/2
 property: eligible-replicas-stay
 says: "While a partition has no ISR, a replica stays eligible until its own broker registers again, or the topic's settings change. Wrong here: the report of a new disk clears the eligible replicas (before 4.3)"
 model: kraft

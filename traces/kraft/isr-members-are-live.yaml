@@ -2,6 +2,7 @@
 # The trace has 11 steps.
 # See it happen: quorate replay traces/kraft/isr-members-are-live.yaml
 
+format: quorate-trace/2
 property: isr-members-are-live
 says: "No broker joins an ISR, or is made a leader, while it is fenced or shutting down. Wrong here: the controller accepts an ISR with a fenced broker (before KAFKA-13916)"
 model: kraft

@@ -2,6 +2,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/kraft/leaders-wait-for-eligible-replicas.yaml
 
+format: quorate-trace/2
 property: leaders-wait-for-eligible-replicas
 says: "A leader commits no record without all members of the controller's ISR, and all eligible leader replicas. Wrong here: a leader applies an AlterPartition response before it learns of a larger min.insync.replicas"
 model: kraft

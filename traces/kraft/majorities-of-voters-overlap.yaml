@@ -2,6 +2,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/kraft/majorities-of-voters-overlap.yaml
 
+format: quorate-trace/2
 property: majorities-of-voters-overlap
 says: "Every majority of the voters shares a controller with every majority of the last committed voters. Wrong here: the voters change again before the last change is committed"
 model: kraft

@@ -2,6 +2,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/kraft/metadata-has-no-later-epoch.yaml
 
+format: quorate-trace/2
 property: metadata-has-no-later-epoch
 says: "No controller has metadata from a later quorum epoch than its own. Wrong here: a follower appends records that its former leader has from a later epoch (KAFKA-18723)"
 model: kraft

@@ -2,6 +2,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/kraft/metadata-logs-match.yaml
 
+format: quorate-trace/2
 property: metadata-logs-match
 says: "If two controllers have a record with the same offset and epoch, they also have the same records before it. Wrong here: a restarted leader keeps leading in its epoch (KAFKA-10527)"
 model: kraft

@@ -2,6 +2,7 @@
 # The trace has 2 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/kraft/metadata-spreads.yaml
 
+format: quorate-trace/2
 property: metadata-spreads
 says: "Once faults stop, an active controller commits all metadata, and every running broker reads it. Wrong here: a controller does not stand for election once its log has its removal"
 model: kraft

@@ -2,6 +2,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/kraft/only-voters-stand.yaml
 
+format: quorate-trace/2
 property: only-voters-stand
 says: "Only a voter runs for election, and it holds votes only while doing so. Wrong here: a non-voter runs for election after it has voted (KAFKA-17067)"
 model: kraft

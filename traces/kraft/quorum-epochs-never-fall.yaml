@@ -2,6 +2,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/kraft/quorum-epochs-never-fall.yaml
 
+format: quorate-trace/2
 property: quorum-epochs-never-fall
 says: "No controller goes back to an earlier quorum epoch. Wrong here: a controller forgets its epoch when it restarts"
 model: kraft

@@ -2,6 +2,7 @@
 # The trace has 2 steps, and 7 after faults stop.
 # See it happen: quorate replay traces/kraft/quorum-leaders-have-a-majority.yaml
 
+format: quorate-trace/2
 property: quorum-leaders-have-a-majority
 says: "Once the cluster settles, every quorum leader reaches a majority of the voters. Wrong here: an isolated leader keeps leading (KAFKA-15489)"
 model: kraft

@@ -2,6 +2,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/kraft/quorum-leaders-have-all-metadata.yaml
 
+format: quorate-trace/2
 property: quorum-leaders-have-all-metadata
 says: "The quorum leader has the snapshot at the start of its log, and has skipped no record after it. Wrong here: a standby controller skips a record that it cannot apply (KAFKA-14275)"
 model: kraft

@@ -2,6 +2,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/kraft/quorum-leaders-stay.yaml
 
+format: quorate-trace/2
 property: quorum-leaders-stay
 says: "A quorum leader that reaches a majority of the voters does not resign, unless it was removed from them. Wrong here: a controller that joins the voters waits for a response that needs its own fetch (KAFKA-19400)"
 model: kraft

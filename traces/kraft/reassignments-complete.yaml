@@ -2,6 +2,7 @@
 # The trace has 2 steps, and 12 after faults stop.
 # See it happen: quorate replay traces/kraft/reassignments-complete.yaml
 
+format: quorate-trace/2
 property: reassignments-complete
 says: "Once faults stop, a reassignment completes if the leader and all target replicas run. Wrong here: a second reassignment keeps the replicas that the first one was adding"
 model: kraft

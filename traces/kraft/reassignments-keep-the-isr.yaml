@@ -2,6 +2,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/kraft/reassignments-keep-the-isr.yaml
 
+format: quorate-trace/2
 property: reassignments-keep-the-isr
 says: "When a reassignment ends, all replicas are in sync, or at least as many as before, not counting the replicas that it added. Wrong here: a reassignment to fewer replicas waits for none of them (before KAFKA-15665)"
 model: kraft

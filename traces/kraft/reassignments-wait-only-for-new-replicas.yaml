@@ -2,6 +2,7 @@
 # The trace has 2 steps, and 18 after faults stop.
 # See it happen: quorate replay traces/kraft/reassignments-wait-only-for-new-replicas.yaml
 
+format: quorate-trace/2
 property: reassignments-wait-only-for-new-replicas
 says: "Once faults stop, a reassignment completes if the partition has a leader and the new replicas run. Only one that lowers the replication factor may wait for the others. Wrong here: a reassignment waits until all target replicas are in sync (KAFKA-19975)"
 model: kraft

@@ -2,6 +2,7 @@
 # The trace has 1 step.
 # See it happen: quorate replay traces/kraft/registrations-last.yaml
 
+format: quorate-trace/2
 property: registrations-last
 says: "A running broker keeps its broker epoch, and is not fenced while the controller receives its heartbeats. Wrong here: a running broker that registers again gets a new broker epoch (before KAFKA-16952)"
 model: kraft

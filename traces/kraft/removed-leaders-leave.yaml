@@ -2,6 +2,7 @@
 # The trace has 2 steps, and 4 after faults stop.
 # See it happen: quorate replay traces/kraft/removed-leaders-leave.yaml
 
+format: quorate-trace/2
 property: removed-leaders-leave
 says: "Once the cluster settles, the quorum leader is one of the voters. Wrong here: a leader whose removal is committed late keeps leading"
 model: kraft

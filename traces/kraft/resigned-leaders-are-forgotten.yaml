@@ -2,6 +2,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/kraft/resigned-leaders-are-forgotten.yaml
 
+format: quorate-trace/2
 property: resigned-leaders-are-forgotten
 says: "If a controller knows that its leader has resigned, it does not reject a pre-vote because of that leader. Wrong here: a follower rejects pre-votes because of a leader that has resigned (KAFKA-20895)"
 model: kraft

@@ -2,6 +2,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/kraft/roles-change-as-allowed.yaml
 
+format: quorate-trace/2
 property: roles-change-as-allowed
 says: "Within a quorum epoch, a controller votes for at most one candidate and knows at most one leader. After it has led, it can only resign. Wrong here: a restarted leader can vote for another one in the epoch that it has led (KAFKA-10661)"
 model: kraft

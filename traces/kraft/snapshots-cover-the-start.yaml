@@ -2,6 +2,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/kraft/snapshots-cover-the-start.yaml
 
+format: quorate-trace/2
 property: snapshots-cover-the-start
 says: "A controller whose log lacks its first records has a snapshot of them. Wrong here: a snapshot is used before it is on disk, and the power fails (KAFKA-15312)"
 model: kraft

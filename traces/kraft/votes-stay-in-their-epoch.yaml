@@ -2,6 +2,7 @@
 # The trace has 11 steps.
 # See it happen: quorate replay traces/kraft/votes-stay-in-their-epoch.yaml
 
+format: quorate-trace/2
 property: votes-stay-in-their-epoch
 says: "A controller grants no vote and no pre-vote to a candidate of an earlier epoch. Wrong here: a controller votes for a candidate of an epoch that it has left"
 model: kraft

@@ -2,6 +2,7 @@
 # The trace has 1 step, and 2 after faults stop.
 # See it happen: quorate replay traces/kraft/writes-go-on.yaml
 
+format: quorate-trace/2
 property: writes-go-on
 says: "While faults last, a new client can eventually write to every partition with acks=all. Wrong here: min.insync.replicas is as large as the replication factor, and a broker is gone"
 model: kraft

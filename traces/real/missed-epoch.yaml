@@ -2,6 +2,7 @@
 # The trace has 17 steps.
 # See it happen: quorate replay traces/real/missed-epoch.yaml
 
+format: quorate-trace/2
 property: acknowledged-records-survive
 says: "missed-epoch: A leader that missed an epoch acknowledges a record that the next leader has truncated."
 model: kraft

@@ -2,6 +2,7 @@
 # The trace has 5 steps, and 1 after faults stop.
 # See it happen: quorate replay traces/real/removed-last-leader.yaml
 
+format: quorate-trace/2
 property: brokers-register
 says: "removed-last-leader: A reassignment is cancelled after an unclean election, and the broker that had crashed cannot register."
 model: kraft

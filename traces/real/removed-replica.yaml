@@ -2,6 +2,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/real/removed-replica.yaml
 
+format: quorate-trace/2
 property: acknowledged-records-survive
 says: "removed-replica: A replica that a reassignment has removed gets the partition back before a crash is noticed, and leads with an empty log."
 model: kraft

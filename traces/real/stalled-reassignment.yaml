@@ -2,6 +2,7 @@
 # The trace has 4 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/real/stalled-reassignment.yaml
 
+format: quorate-trace/2
 property: reassignments-complete
 says: "stalled-reassignment: A replica is removed while its partition has no leader, and the election of the other one does not complete that. A third broker takes the request."
 model: kraft

@@ -2,6 +2,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/transactions/acknowledged-offsets-survive.yaml
 
+format: quorate-trace/2
 property: acknowledged-offsets-survive
 says: "Every later group coordinator has the record of an acknowledged offset. Wrong here: a deposed group coordinator responds based on its high watermark as a follower"
 model: transactions

@@ -2,6 +2,7 @@
 # The trace has 2 steps, and 3 after faults stop.
 # See it happen: quorate replay traces/transactions/commits-become-visible.yaml
 
+format: quorate-trace/2
 property: commits-become-visible
 says: "Once faults stop, consumers read each record of a successful commit exactly once, in the order sent. Wrong here: a marker counts as written if it reaches a broker from which its partition has moved"
 model: transactions

@@ -2,6 +2,7 @@
 # The trace has 2 steps.
 # See it happen: quorate replay traces/transactions/commits-survive.yaml
 
+format: quorate-trace/2
 property: commits-survive
 says: "If a commit has succeeded, each record of its transaction is in the log, and is never aborted. Wrong here: a producer commits a transaction although it rejected one of its records"
 model: transactions

@@ -2,6 +2,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/transactions/decisions-stand.yaml
 
+format: quorate-trace/2
 property: decisions-stand
 says: "Once a leader has a transaction's marker, no coordinator decides the opposite outcome. Wrong here: a new coordinator sends the markers of a decision that is not committed"
 model: transactions

@@ -2,6 +2,7 @@
 # The trace has 2 steps, and 9 after faults stop.
 # See it happen: quorate replay traces/transactions/every-input-is-processed.yaml
 
+format: quorate-trace/2
 property: every-input-is-processed
 says: "Once faults stop, every input has its output, if an application instance still runs. Wrong here: the application does not rewind after an abort"
 model: transactions

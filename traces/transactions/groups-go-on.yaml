@@ -2,6 +2,7 @@
 # The trace has 7 steps, and 9 after faults stop.
 # See it happen: quorate replay traces/transactions/groups-go-on.yaml
 
+format: quorate-trace/2
 property: groups-go-on
 says: "Once faults stop, no offset stays pending, and only the owner of the input partition reads it. Wrong here: the group coordinator does not verify the offsets of transactions"
 model: transactions

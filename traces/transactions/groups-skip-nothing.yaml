@@ -2,6 +2,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/transactions/groups-skip-nothing.yaml
 
+format: quorate-trace/2
 property: groups-skip-nothing
 says: "The application has processed every input below the committed offset of its group. Wrong here: a consumer commits its position while the application still processes the input"
 model: transactions

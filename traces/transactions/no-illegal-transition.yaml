@@ -2,6 +2,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/transactions/no-illegal-transition.yaml
 
+format: quorate-trace/2
 property: no-illegal-transition
 says: "A coordinator changes a transactional id only as Kafka's state machine allows, and no epoch overflows. Wrong here: the coordinator's own abort raises the epoch twice, so that it overflows"
 model: transactions

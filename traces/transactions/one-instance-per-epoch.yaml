@@ -2,6 +2,7 @@
 # The trace has 10 steps.
 # See it happen: quorate replay traces/transactions/one-instance-per-epoch.yaml
 
+format: quorate-trace/2
 property: one-instance-per-epoch
 says: "No two producers are given the same producer id and epoch. Wrong here: the abort of a fenced producer counts as a retry, and returns its successor's epoch"
 model: transactions

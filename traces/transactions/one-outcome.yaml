@@ -2,6 +2,7 @@
 # The trace has 9 steps.
 # See it happen: quorate replay traces/transactions/one-outcome.yaml
 
+format: quorate-trace/2
 property: one-outcome
 says: "No transaction has both a readable record and an aborted one. Wrong here: a transaction that times out keeps its epoch, so its producer keeps writing and commits the rest"
 model: transactions

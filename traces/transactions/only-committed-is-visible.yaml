@@ -2,6 +2,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/transactions/only-committed-is-visible.yaml
 
+format: quorate-trace/2
 property: only-committed-is-visible
 says: "Consumers can read a record only if its application asked to commit that record's transaction. Wrong here: a leader reads its high watermark twice for one fetch, and it passes an open transaction in between"
 model: transactions

@@ -2,6 +2,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/transactions/open-transactions-are-listed.yaml
 
+format: quorate-trace/2
 property: open-transactions-are-listed
 says: "The coordinator's log lists each partition in which a transaction is open. Wrong here: a leader appends a late record without asking the coordinator"
 model: transactions

@@ -2,6 +2,7 @@
 # The trace has 21 steps.
 # See it happen: quorate replay traces/transactions/processed-once.yaml
 
+format: quorate-trace/2
 property: processed-once
 says: "Consumers can read at most one output for each input. Wrong here: a new owner does not wait for a pending offset"
 model: transactions

@@ -2,6 +2,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/transactions/producers-fail-for-a-reason.yaml
 
+format: quorate-trace/2
 property: producers-fail-for-a-reason
 says: "A producer gets an error only after a fault or if another producer has its transactional id, and leaders reject a stale epoch as INVALID_PRODUCER_EPOCH. A failed send alone causes no fatal error or sequence gap. Wrong here: the marker of the last transaction ends the verification of the next one's first record"
 model: transactions

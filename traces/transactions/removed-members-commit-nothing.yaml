@@ -2,6 +2,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/transactions/removed-members-commit-nothing.yaml
 
+format: quorate-trace/2
 property: removed-members-commit-nothing
 says: "The group coordinator appends no offset of a member from an earlier generation. Wrong here: the group coordinator accepts anybody's offset in a transaction"
 model: transactions

@@ -2,6 +2,7 @@
 # The trace has 9 steps.
 # See it happen: quorate replay traces/transactions/replaced-coordinators-are-fenced.yaml
 
+format: quorate-trace/2
 property: replaced-coordinators-are-fenced
 says: "Once a partition has a coordinator's marker for a producer id, it gets none from an earlier coordinator. Wrong here: a leader appends a late marker of a coordinator that was replaced"
 model: transactions

@@ -2,6 +2,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/transactions/stable-reads.yaml
 
+format: quorate-trace/2
 property: stable-reads
 says: "A leader's last stable offset never decreases or exceeds its high watermark, and a record that consumers could read stays committed. Wrong here: a fetch ends beyond the last stable offset, because the leader reads its high watermark twice"
 model: transactions

@@ -2,6 +2,7 @@
 # The trace has 10 steps.
 # See it happen: quorate replay traces/transactions/successors-fence.yaml
 
+format: quorate-trace/2
 property: successors-fence
 says: "Once a later producer of a transactional id is initialised, the coordinator accepts no commit of an earlier one. Wrong here: a fenced producer whose id has expired requests a new producer id, and continues"
 model: transactions

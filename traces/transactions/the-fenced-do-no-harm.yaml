@@ -2,6 +2,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/transactions/the-fenced-do-no-harm.yaml
 
+format: quorate-trace/2
 property: the-fenced-do-no-harm
 says: "Once a later producer of a transactional id is initialised, no request of an earlier one changes the state of that id. Wrong here: a fenced producer that asks for its next epoch aborts the open transaction of its successor"
 model: transactions

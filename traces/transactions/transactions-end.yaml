@@ -2,6 +2,7 @@
 # The trace has 3 steps, and 2 after faults stop.
 # See it happen: quorate replay traces/transactions/transactions-end.yaml
 
+format: quorate-trace/2
 property: transactions-end
 says: "Once faults stop, every transaction ends, every producer gets its response, and each last stable offset reaches the high watermark. Wrong here: a change that the coordinator has failed to write stays pending"
 model: transactions

@@ -2,6 +2,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/zookeeper/acknowledged-epochs-are-stored.yaml
 
+format: quorate-trace/2
 property: acknowledged-epochs-are-stored
 says: "A server acknowledges a new leader only after it has stored that epoch as its current one. Wrong here: a follower stores its epoch only when it starts to serve (ZOOKEEPER-1282)"
 model: zookeeper

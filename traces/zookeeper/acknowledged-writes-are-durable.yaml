@@ -2,6 +2,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/zookeeper/acknowledged-writes-are-durable.yaml
 
+format: quorate-trace/2
 property: acknowledged-writes-are-durable
 says: "Every later leader has a committed write, unless lost disks have left that write or its epoch on less than a majority. A minority of lost disks never takes its last copy. Wrong here: one of two servers commits a write, and the other one is elected"
 model: zookeeper

@@ -2,6 +2,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/zookeeper/acknowledged-writes-survive-2.yaml
 
+format: quorate-trace/2
 property: acknowledged-writes-survive
 says: "Every acknowledged write is on the disks of a majority, and every later leader has it. Wrong here: servers acknowledge a transaction before it is on their disk"
 model: zookeeper

@@ -2,6 +2,7 @@
 # The trace has 22 steps.
 # See it happen: quorate replay traces/zookeeper/acknowledged-writes-survive-3.yaml
 
+format: quorate-trace/2
 property: acknowledged-writes-survive
 says: "Every acknowledged write is on the disks of a majority, and every later leader has it. Wrong here: a leader continues though a follower has a longer history"
 model: zookeeper

@@ -2,6 +2,7 @@
 # The trace has 12 steps.
 # See it happen: quorate replay traces/zookeeper/acknowledged-writes-survive-4.yaml
 
+format: quorate-trace/2
 property: acknowledged-writes-survive
 says: "Every acknowledged write is on the disks of a majority, and every later leader has it. Wrong here: a follower acknowledges its leader's history before it is on disk"
 model: zookeeper

@@ -2,6 +2,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/zookeeper/acknowledged-writes-survive.yaml
 
+format: quorate-trace/2
 property: acknowledged-writes-survive
 says: "Every acknowledged write is on the disks of a majority, and every later leader has it. Wrong here: two of four servers commit a write"
 model: zookeeper

@@ -2,6 +2,7 @@
 # The trace has 17 steps.
 # See it happen: quorate replay traces/zookeeper/applied-transactions-are-logged.yaml
 
+format: quorate-trace/2
 property: applied-transactions-are-logged
 says: "Every transaction that a server has applied while serving is on its disk or about to be written. Wrong here: a server keeps a leader's snapshot in memory though it has lost that leader before it wrote the snapshot to disk"
 model: zookeeper

@@ -2,6 +2,7 @@
 # The trace has 14 steps.
 # See it happen: quorate replay traces/zookeeper/clients-never-go-back.yaml
 
+format: quorate-trace/2
 property: clients-never-go-back
 says: "Within a session, a client never sees an older state than before, whichever server it uses. Wrong here: a server accepts clients that have seen a later state than its own"
 model: zookeeper

@@ -2,6 +2,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/zookeeper/ephemerals-have-a-session.yaml
 
+format: quorate-trace/2
 property: ephemerals-have-a-session
 says: "On every server, an ephemeral node exists only as long as its session. Wrong here: ephemeral nodes remain after the end of their session"
 model: zookeeper

@@ -2,6 +2,7 @@
 # The trace has 22 steps.
 # See it happen: quorate replay traces/zookeeper/epochs-are-promised-once.yaml
 
+format: quorate-trace/2
 property: epochs-are-promised-once
 says: "A running server never returns to an earlier epoch, and promises to follow each epoch only once. Wrong here: a learner follows a leader of an earlier epoch than it has accepted"
 model: zookeeper

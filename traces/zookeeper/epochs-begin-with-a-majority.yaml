@@ -2,6 +2,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/zookeeper/epochs-begin-with-a-majority.yaml
 
+format: quorate-trace/2
 property: epochs-begin-with-a-majority
 says: "A leader proposes an epoch only to a majority. It begins that epoch only with the promises of a majority, none of which has a longer history. Wrong here: a leader begins its epoch without waiting for promises"
 model: zookeeper

@@ -2,6 +2,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/zookeeper/followers-have-their-leaders-history-2.yaml
 
+format: quorate-trace/2
 property: followers-have-their-leaders-history
 says: "After a server has synchronised with its leader, its log has no transaction of an earlier epoch that the leader's history lacks. Wrong here: the log thread of a server still writes after the server has replayed its log for a new election"
 model: zookeeper

@@ -2,6 +2,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/zookeeper/followers-have-their-leaders-history.yaml
 
+format: quorate-trace/2
 property: followers-have-their-leaders-history
 says: "After a server has synchronised with its leader, its log has no transaction of an earlier epoch that the leader's history lacks. Wrong here: a server starts an election with fewer transactions in memory than in its log"
 model: zookeeper

@@ -2,6 +2,7 @@
 # The trace has 13 steps.
 # See it happen: quorate replay traces/zookeeper/followers-serve-what-is-decided.yaml
 
+format: quorate-trace/2
 property: followers-serve-what-is-decided
 says: "A serving follower has applied everything that was committed in earlier epochs. Wrong here: a follower writes the history to disk, and serves clients before it has applied it"
 model: zookeeper

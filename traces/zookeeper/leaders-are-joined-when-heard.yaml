@@ -2,6 +2,7 @@
 # The trace has 10 steps.
 # See it happen: quorate replay traces/zookeeper/leaders-are-joined-when-heard.yaml
 
+format: quorate-trace/2
 property: leaders-are-joined-when-heard
 says: "A LOOKING server joins a leader that announces itself, if a majority votes for that leader in the same round. Wrong here: a server joins a leader that said in an earlier round that it leads"
 model: zookeeper

@@ -2,6 +2,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/zookeeper/leaders-are-voted-for-2.yaml
 
+format: quorate-trace/2
 property: leaders-are-voted-for
 says: "A new leader has received the votes of a majority, and never returns to an earlier round. Wrong here: a server goes back to the election round in which others have found it"
 model: zookeeper

@@ -2,6 +2,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/zookeeper/leaders-are-voted-for.yaml
 
+format: quorate-trace/2
 property: leaders-are-voted-for
 says: "A new leader has received the votes of a majority, and never returns to an earlier round. Wrong here: a server ends its election when every server has voted, even for different leaders"
 model: zookeeper

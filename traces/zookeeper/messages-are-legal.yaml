@@ -2,6 +2,7 @@
 # The trace has 13 steps.
 # See it happen: quorate replay traces/zookeeper/messages-are-legal.yaml
 
+format: quorate-trace/2
 property: messages-are-legal
 says: "No server receives a message that does not fit its state, such as a commit without a proposal or an early acknowledgement. Wrong here: a follower acknowledges NEWLEADER before its log thread has written the history"
 model: zookeeper

@@ -2,6 +2,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/zookeeper/no-split-brain-in-zookeeper-2.yaml
 
+format: quorate-trace/2
 property: no-split-brain-in-zookeeper
 says: "Each ZooKeeper epoch has at most one leader, and only a majority elects or commits. Wrong here: half of the weight elects a leader, though one server has one half and the two others have the other half"
 model: zookeeper

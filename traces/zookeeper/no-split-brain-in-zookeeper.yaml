@@ -2,6 +2,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/zookeeper/no-split-brain-in-zookeeper.yaml
 
+format: quorate-trace/2
 property: no-split-brain-in-zookeeper
 says: "Each ZooKeeper epoch has at most one leader, and only a majority elects or commits. Wrong here: two of four servers elect a leader"
 model: zookeeper

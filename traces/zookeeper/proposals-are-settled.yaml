@@ -2,6 +2,7 @@
 # The trace has 2 steps, and 19 after faults stop.
 # See it happen: quorate replay traces/zookeeper/proposals-are-settled.yaml
 
+format: quorate-trace/2
 property: proposals-are-settled
 says: "Once faults stop, every proposal of a leader is committed. Wrong here: a leader that runs out of zxids continues into the next epoch"
 model: zookeeper

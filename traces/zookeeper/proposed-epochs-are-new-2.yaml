@@ -2,6 +2,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/zookeeper/proposed-epochs-are-new-2.yaml
 
+format: quorate-trace/2
 property: proposed-epochs-are-new
 says: "A leader proposes a later epoch than any that its connected learners have accepted. Wrong here: a leader proposes the largest epoch that any server has accepted, as if it were a new one"
 model: zookeeper

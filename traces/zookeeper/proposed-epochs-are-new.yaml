@@ -2,6 +2,7 @@
 # The trace has 12 steps.
 # See it happen: quorate replay traces/zookeeper/proposed-epochs-are-new.yaml
 
+format: quorate-trace/2
 property: proposed-epochs-are-new
 says: "A leader proposes a later epoch than any that its connected learners have accepted. Wrong here: a leader whose own epoch is the largest proposes the epoch of a learner again"
 model: zookeeper

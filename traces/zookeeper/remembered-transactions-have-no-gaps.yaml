@@ -2,6 +2,7 @@
 # The trace has 20 steps.
 # See it happen: quorate replay traces/zookeeper/remembered-transactions-have-no-gaps.yaml
 
+format: quorate-trace/2
 property: remembered-transactions-have-no-gaps
 says: "The committed transactions that a server caches for synchronisation have no gaps. Wrong here: a server does not remember the transactions that it applied during synchronisation"
 model: zookeeper

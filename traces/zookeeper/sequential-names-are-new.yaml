@@ -2,6 +2,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/zookeeper/sequential-names-are-new.yaml
 
+format: quorate-trace/2
 property: sequential-names-are-new
 says: "Creating a sequential node never fails because the generated name already exists. Wrong here: a leader that rolls back a multi forgets pending changes of the parent nodes"
 model: zookeeper

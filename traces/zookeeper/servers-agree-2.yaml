@@ -2,6 +2,7 @@
 # The trace has 17 steps.
 # See it happen: quorate replay traces/zookeeper/servers-agree-2.yaml
 
+format: quorate-trace/2
 property: servers-agree
 says: "All serving servers apply the same transactions in the same order, though some may be behind. Wrong here: a server counts a multi as applied when it has applied only a part of it"
 model: zookeeper

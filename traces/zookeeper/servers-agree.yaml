@@ -2,6 +2,7 @@
 # The trace has 7 steps.
 # See it happen: quorate replay traces/zookeeper/servers-agree.yaml
 
+format: quorate-trace/2
 property: servers-agree
 says: "All serving servers apply the same transactions in the same order, though some may be behind. Wrong here: two of four servers elect a leader, and two commit a write"
 model: zookeeper

@@ -2,6 +2,7 @@
 # The trace has 22 steps.
 # See it happen: quorate replay traces/zookeeper/servers-start-from-their-disks.yaml
 
+format: quorate-trace/2
 property: servers-start-from-their-disks
 says: "A crashed server can always restart from its disk. Wrong here: a server uses an epoch that it could not write to disk"
 model: zookeeper

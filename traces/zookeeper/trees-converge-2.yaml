@@ -2,6 +2,7 @@
 # The trace has 1 step, and 4 after faults stop.
 # See it happen: quorate replay traces/zookeeper/trees-converge-2.yaml
 
+format: quorate-trace/2
 property: trees-converge
 says: "Once faults stop, every server serves the same tree under one leader, and every live client has a session. Wrong here: a server that returns after an election is rejected by the leader"
 model: zookeeper

@@ -2,6 +2,7 @@
 # The trace has 4 steps, and 50 after faults stop.
 # See it happen: quorate replay traces/zookeeper/trees-converge.yaml
 
+format: quorate-trace/2
 property: trees-converge
 says: "Once faults stop, every server serves the same tree under one leader, and every live client has a session. Wrong here: a follower that is ahead of its leader keeps transactions that the leader lacks"
 model: zookeeper

@@ -2,6 +2,7 @@
 # The trace has 23 steps.
 # See it happen: quorate replay traces/zookeeper/votes-only-improve.yaml
 
+format: quorate-trace/2
 property: votes-only-improve
 says: "Within a round, a server changes its vote only to a later epoch, a later transaction or a larger server id. Wrong here: of two votes with the same zxid the one for the larger server number wins, whatever their epochs"
 model: zookeeper

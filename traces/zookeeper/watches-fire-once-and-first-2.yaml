@@ -2,6 +2,7 @@
 # The trace has 13 steps.
 # See it happen: quorate replay traces/zookeeper/watches-fire-once-and-first-2.yaml
 
+format: quorate-trace/2
 property: watches-fire-once-and-first
 says: "A watch fires once, and its client receives the event before it can see the change. Wrong here: a watch fires more than once"
 model: zookeeper

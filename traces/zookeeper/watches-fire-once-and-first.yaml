@@ -2,6 +2,7 @@
 # The trace has 9 steps.
 # See it happen: quorate replay traces/zookeeper/watches-fire-once-and-first.yaml
 
+format: quorate-trace/2
 property: watches-fire-once-and-first
 says: "A watch fires once, and its client receives the event before it can see the change. Wrong here: a response arrives before the watch event that should come first"
 model: zookeeper

@@ -2,6 +2,7 @@
 # The trace has 10 steps.
 # See it happen: quorate replay traces/zookeeper/writes-keep-their-order.yaml
 
+format: quorate-trace/2
 property: writes-keep-their-order
 says: "A client's writes are applied in the order sent. Wrong here: a leader accepts a request from a server that the client has left"
 model: zookeeper

@@ -76,7 +76,7 @@ test("a node that has failed is gone, and can boot again from its disk", async (
 
 test("--classes come before Kafka's, and the output names them", () => {
   const { status, stdout } = check([...fewRuns, "--classes", mutant])
-  expect([status, stdout]).toEqual([1, expect.stringMatching(/^✗ no-node-fails.*Cannot\s+write/s)])
+  expect([status, stdout]).toEqual([1, expect.stringMatching(/^✗ violated: no-node-fails.*Cannot\s+write/s)])
   expect(stdout).toContain(`Used your own classes from ${mutant}: StringSerde\n`)
 })
 

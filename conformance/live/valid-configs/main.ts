@@ -3,6 +3,7 @@ import { formatReport } from "../../../src/commands/test/messages/report-lines.t
 import { plainStyle } from "../../../src/commands/test/messages/style.ts"
 import type { TestReport } from "../../../src/commands/test/report.ts"
 import { testServer } from "../../../src/commands/test/test-server.ts"
+import { listDivergences } from "../../../src/commands/test/verdict.ts"
 import { ZooKeeperEnsemble } from "../../../src/real-servers/zookeeper-ensemble.ts"
 import { sampleOne } from "./choices.ts"
 import { loginOf, startConfigured } from "./kafka.ts"
@@ -48,7 +49,7 @@ const failed: number[] = []
 for (let seed = first; seed < first + count; seed += 1) {
   const report = await (system === "kafka" ? testKafka : testZooKeeper)(seed).catch(String)
   say(`${typeof report === "string" ? report : formatReport({ report }, plainStyle).join("\n")}\n`)
-  if (typeof report === "string" || report.divergences.length > 0) failed.push(seed)
+  if (typeof report === "string" || listDivergences(report).length > 0) failed.push(seed)
 }
 say(
   failed.length === 0

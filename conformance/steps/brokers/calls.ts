@@ -215,6 +215,7 @@ export const stepCalls: Readonly<Record<string, StepCalls>> = {
   ElectPreferredLeader: onController("electLeader", { type: "PREFERRED" }),
   ElectUncleanLeader: onController("electLeader", { type: "UNCLEAN" }),
   ElectPeriodically: onController("electPeriodically"),
+  RebalanceLeader: onController("electPeriodically"),
   ReassignPartition: reassign((_, { replicas }) => replicas),
   ReassignReplica: reassign((target, { from, to }) => target.map((broker) => (broker === from ? to : broker))),
   ReverseReplicas: reassign((target) => target.toReversed()),

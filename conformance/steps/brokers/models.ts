@@ -76,6 +76,11 @@ export const clusters = {
       "topicsCreated missingTopicsCreated topicsDeleted topicsExpanded snapshotsLoaded offsetLookups lostTails",
     ),
   },
+  rebalance: {
+    kafka: { autoLeaderRebalance: true, consumer: "idle", topics: { orders: topic(3, 2, { partitions: 2 }) } },
+    start: "returning",
+    budgets: plenty("controlledShutdowns"),
+  },
   disks: {
     kraft: { directoryAssignment: "reported" },
     kafka: { consumer: "idle", topics: { orders: topic(2, 1, { partitions: 2 }) } },

@@ -219,6 +219,8 @@
       - mayJoinIsr, if replacedRules.joinIsr
     broker/replica/truncation.ts:
       - truncateFollower, if offset < input.logEndOffset
+    kraft/controller/requested-election.ts:
+      - withRebalancedLeader, unless after?.leader === after?.replicas[0]
     kraft/controller/topics.ts:
       - newPartition, unless isr.includes(leader)
 
@@ -276,6 +278,8 @@
       - withElection, unless after !== metadata
       - withPeriodicElection, if metadata.partitions[partition]?.leader !== null
       - withPeriodicElection, if typeof decision === "string"
+      - withRebalancedLeader, if leader === null
+      - withRebalancedLeader, if typeof decision === "string"
     kraft/controller/topic-settings.ts:
       - withSettings, if known === undefined
       - withSettings, if isSameMinIsr
@@ -609,3 +613,5 @@
       - changePartition, unless isFromElr (2)
       - lastLeaderOf, unless before.replicas.includes(last)
       - lastLeaderOf, if isFenced(one)
+    kraft/controller/requested-election.ts:
+      - withRebalancedLeader, if after?.leader === leader

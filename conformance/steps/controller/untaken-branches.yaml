@@ -100,6 +100,8 @@
 - kind: not compared
   because: No rule is replaced
   branches:
+    zk-mode/actions/administration/elections.ts:
+      - electsFirstReplica, unless outcome.leader === replicasOf(controller, partition)[0]
     zk-mode/controller/elect-leader.ts:
       - electLeader, if replacedRules.electLeader
 - kind: not compared

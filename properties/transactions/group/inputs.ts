@@ -37,10 +37,14 @@ const processedInput = inStep<TransactionalState>(
   (before, after) => countAttempts(after) > countAttempts(before),
 )
 
+/** With auto.offset.reset=latest, the application starts after the last input, and so has none to process. */
+const skipsInputs = ({ offsetReset }: TransactionSetup["rules"]): boolean => offsetReset === "latest"
+
 const waitingInput = ({ members, rules }: TransactionSetup): Sometimes<TransactionalState> =>
   inStep(
-    "a running application with an input to process",
+    `a running application with an input to process${skipsInputs(rules) ? ", which needs auto.offset.reset=earliest" : ""}`,
     (before, after) =>
+      !skipsInputs(rules) &&
       members.some((member) => isSubscribed(after, member)) &&
       inputsBelow(rules.inputs).some((input) => !isDone(before, input, [])),
   )
@@ -122,7 +126,7 @@ export const everyInputIsProcessed = (transactions: TransactionSetup): Property<
     says: "Once faults stop, every input has its output, if an application instance still runs",
     cites: ["offsets.application", "offsets.rewind", "offsets.lost-partition"],
     broken(state) {
-      if (!groupCanWork(transactions, state)) return null
+      if (skipsInputs(transactions.rules) || !groupCanWork(transactions, state)) return null
       const input = inputsBelow(transactions.rules.inputs).find((one) => countProcessed(transactions, state, one) === 0)
       return input === undefined ? null : { input }
     },

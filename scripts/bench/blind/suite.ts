@@ -1,4 +1,4 @@
-// The README's suite as a blind search: `assertRuns(clusterRuns(clusterSetups({ model, config }), { search: "full" }))`, where `config`
+// The README's suite as a blind search: `assertRuns(clusterRuns(clusterSetups({ model, config, allowedLosses })))`, where `config`
 // has only the rule choices of a bug's entry.
 
 import * as fc from "fast-check"
@@ -10,13 +10,16 @@ import { withValue } from "../../../src/formats/spec/profiled-config.ts"
 import { assertRuns, clusterRuns, clusterSetups, type Simulation, type SimulationSetup } from "../../../src/index.ts"
 import { guaranteesOf } from "../../../src/library/simulation/guarantees.ts"
 import { clusterSettles } from "../../../src/library/simulation/judge-run.ts"
-import { findViolation } from "../../../src/library/simulation/known-bugs.ts"
+import { findAgain, specWith } from "../../../src/library/simulation/known-bugs.ts"
 import { linkOf } from "../../../src/library/simulation/links.ts"
 import { SuiteJudge } from "../../../src/library/simulation/suite-judge.ts"
-import { scenarioSpec } from "../../../src/search/clusters/build.ts"
+import { weakSettings } from "../../../src/report/losses.ts"
 import { offTheClock, searchSeconds } from "./clock.ts"
 import { type Fix, listFixes, needsBug } from "./control.ts"
 import { type BlindSearchResult, rulesOf } from "./examine.ts"
+
+/** The search is for the bug, and not for what weak settings cost. */
+const allowedLosses = Object.fromEntries(Object.keys(weakSettings).map((name) => [name, ["affected"]]))
 
 /** These end a suite before its next run, and before it shrinks a failure. */
 class TimeIsUp extends Error {}
@@ -24,8 +27,9 @@ class Failed extends Error {}
 
 /** Searches until the process has used `secondsMax`. A failure that does not need the bug starts the suite again with another seed. */
 export function examineWithSuite(bug: Bug, seed: number, secondsMax: number): BlindSearchResult {
-  const setup = { model: bug.model, config: withSettings({}, parseOverrides(rulesOf(bug))) } as SimulationSetup
-  const runs = clusterRuns(clusterSetups(setup), { search: "full" })
+  const config = withSettings({}, parseOverrides(rulesOf(bug)))
+  const setup = { model: bug.model, config, ...(bug.model !== "zookeeper" && { allowedLosses }) } as SimulationSetup
+  const runs = clusterRuns(clusterSetups(setup))
   // A bug of the latest release is no expected failure here.
   const strict = bug.mended === undefined ? false : [bug.id]
   const others: string[] = []
@@ -69,7 +73,7 @@ function examineFailure(
   strict: false | readonly string[],
 ): { readonly property: string; readonly events?: readonly unknown[] } {
   const judge = new SuiteJudge(strict)
-  const fails = (cluster: Simulation): boolean => judge.fails(linkOf(cluster, "bench"), false)
+  const fails = (cluster: Simulation): boolean => judge.fails(linkOf(cluster, "bench"))
   const only = {
     generate: () => failing,
     canShrinkWithoutContext: runs.canShrinkWithoutContext,
@@ -79,18 +83,19 @@ function examineFailure(
   const [shrunk = failing.value] = fc.check(property, { numRuns: 1 }).counterexample ?? []
   const link = linkOf(shrunk, "bench")
   const failure = judge.failureOf(link)
-  if (failure === undefined || "loss" in failure) return { property: "unconfirmed" }
+  if (failure === undefined) return { property: "unconfirmed" }
   const { plan } = guaranteesOf(link.prepared).context
   const knownDefects = plan.knownDefects.filter(({ id }) => id !== bug.id)
   const fixes = listFixes(bug, plan.system, plan.config)
-  const { property: name } = failure
-  const spec = scenarioSpec(failure.fixes.map(({ id }) => id))
-  const violation = findViolation(link, spec, name)
+  const { finding } = failure
+  const name = finding.property
+  const spec = specWith(failure.fixes)
+  const violation = findAgain(link, spec, finding)?.violation
   const isRemovedBy = (fix: Fix): boolean =>
-    findViolation(
+    findAgain(
       link,
       { ...spec, settings: Object.fromEntries(fix.map(({ path, value }) => [path.join("."), value])) },
-      name,
+      finding,
     ) === undefined
   const isOfBug =
     violation !== undefined &&

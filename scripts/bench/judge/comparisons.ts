@@ -13,7 +13,7 @@ export type JudgeBenchInput = (directory: string) => readonly string[]
 export interface JudgeComparison {
   readonly name: string
   readonly input: JudgeBenchInput
-  readonly verdict?: "allowed" | "violated"
+  readonly verdict?: "passed" | "violated"
   readonly beside: "the yardstick" | "Porcupine" | { readonly name: string; readonly input: JudgeBenchInput }
 }
 
@@ -47,14 +47,14 @@ const kafka = (
   sizes.map((operations) => ({
     name: `Kafka, ${name}, ${formatNumber(operations)} operations`,
     input: fileOf(() => kafkaLines({ ...load, operations })),
-    verdict: "allowed",
+    verdict: "passed",
     beside: "the yardstick",
   }))
 
 const zooKeeper = (name: string, workload: typeof nodeData): JudgeComparison => ({
   name: `ZooKeeper, ${name}, 100,000 operations`,
   input: fileOf(() => zooKeeperLines(workload, 100_000)),
-  verdict: "allowed",
+  verdict: "passed",
   beside: { name: "10,000 operations", input: fileOf(() => zooKeeperLines(workload, 10_000)) },
 })
 
@@ -85,7 +85,7 @@ export const comparisons = (publicFolder: string | undefined): readonly JudgeCom
   {
     name: "Kafka, 2 operations at offset 2,000,000",
     input: fileOf(() => lateRecord(2_000_000)),
-    verdict: "allowed",
+    verdict: "passed",
     beside: "the yardstick",
   },
   zooKeeper("data", nodeData),

@@ -21,19 +21,19 @@ function run(command: Timed): void {
   })
   const times = [...stdout.matchAll(/(\d+)m([\d.]+)s/g)].slice(-2)
   command.seconds.push(times.reduce((sum, [, minutes, seconds]) => sum + 60 * Number(minutes) + Number(seconds), 0))
-  command.verdicts = stdout.match(/(allowed|violated|undecided|unreached)(?=:)/g) ?? []
+  command.verdicts = stdout.match(/(passed|violated|undecided|unreached)(?=:)/g) ?? []
   if (command.verdicts.length === 0)
     throw new Error(`${command.words.slice(0, 4).join(" ")} gave no verdict: ${stderr}`)
 }
 
-/** Porcupine has no verdict for a history in which nothing succeeded, so there `unreached` counts as `allowed`. */
+/** Porcupine has no verdict for a history in which nothing succeeded, so there `unreached` counts as `passed`. */
 function checkVerdicts({ name, verdict, beside }: JudgeComparison, ours: Timed, other: Timed): void {
   const found = ours.verdicts.join()
   const wanted = verdict ?? other.verdicts.join()
   const isRight =
     beside === "Porcupine"
-      ? found.replaceAll("unreached", "allowed") === wanted
-      : found === wanted && other.verdicts.join() === "allowed"
+      ? found.replaceAll("unreached", "passed") === wanted
+      : found === wanted && other.verdicts.join() === "passed"
   if (!isRight) throw new Error(`${name}: wrong verdicts: ${found}, beside ${other.verdicts}`)
 }
 

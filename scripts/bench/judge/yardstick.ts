@@ -53,4 +53,4 @@ for (let count = readSync(file, bytes); count > 0; count = readSync(file, bytes)
   for (const line of lines) add(JSON.parse(line) as Event)
 }
 closeSync(file)
-console.log(isRight ? "allowed:" : "violated:", process.argv[2])
+console.log(isRight ? "passed:" : "violated:", process.argv[2])

@@ -5,10 +5,14 @@
   <version>1</version>
   <packaging>pom</packaging>
 
+  <properties>
+    <scala>2.13</scala>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka_2.13</artifactId>
+      <artifactId>kafka_${scala}</artifactId>
       <version>${release}</version>
     </dependency>
   </dependencies>

@@ -110,8 +110,14 @@
 - id: groups.replaced-sync
   says: >-
     The group still waits for a SyncGroup from the old id of a replaced static member.
+  details: >-
+    Under `untimed` a coordinator has no timer for SyncGroup, so nothing waits for the old id.
   source: { document: Apache Kafka 4.4.0, section: ClassicGroup.replaceStaticMember }
   choice: group.replacedSync
+  history:
+    - { is: untimed, until: 3.0.0, see: KAFKA-12890 }
+  unnoticed:
+    untimed: This is the safer rule.
   status: modelled
 
 - id: groups.absent-member

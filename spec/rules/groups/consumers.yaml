@@ -88,7 +88,7 @@
   source: { document: Apache Kafka 4.4.0, section: AbstractCoordinator.SyncGroupResponseHandler }
   choice: group.refusedSync
   history:
-    - { is: resets, from: 3.3.0, until: 3.4.0, see: KAFKA-13891 }
+    - { is: resets, from: 3.3.0, until: 3.4.0, backports: [3.3.2], see: KAFKA-13891 }
   status: modelled
 
 - id: groups.refused-commit
@@ -133,7 +133,7 @@
   source: { document: Apache Kafka 4.4.0, section: CooperativeStickyAssignor.adjustAssignment }
   choice: group.oldClaims
   history:
-    - { is: fatal, from: 2.4.0, until: 3.1.0, see: KAFKA-13406 }
+    - { is: fatal, from: 2.4.0, until: 3.1.0, backports: [2.8.2, 3.0.1], see: KAFKA-13406 }
   status: modelled
 
 - id: groups.member-id

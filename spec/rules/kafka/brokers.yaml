@@ -181,7 +181,7 @@
   choice: kafka.authenticationFailure
   history:
     - { is: noSession, until: 2.8.0, see: KAFKA-7987 }
-    - { is: resignation, from: 2.8.0, until: 3.1.0, see: KAFKA-13461 }
+    - { is: resignation, from: 2.8.0, until: 3.1.0, backports: [3.0.1], see: KAFKA-13461 }
   status: modelled
   coarse: >-
     A broker that finds its own id in /controller responds to requests to the controller as if it were active, but
@@ -470,7 +470,7 @@
   reference: D16
   choice: kafka.epochRecovery
   history:
-    - { is: withoutEpochZero, from: 2.1.1, until: 2.7.0, see: KAFKA-10432 }
+    - { is: withoutEpochZero, from: 2.1.1, until: 2.7.0, backports: [2.6.1], see: KAFKA-10432 }
   status: modelled
   coarse: >-
     A power failure deletes the whole list, and the whole log is read again. Files have no bytes here, so none is half
@@ -496,7 +496,14 @@
   also: [KAFKA-7482]
   choice: kafka.stoppingLeader
   history:
-    - { is: uninformed, from: 1.1.0, until: 2.1.0, see: KAFKA-7482 }
+    - is: uninformed
+      from: 1.1.0
+      until: 2.1.0
+      see: KAFKA-7482
+      bug:
+        says: A leader in a controlled shutdown is not told that it was replaced, and goes on accepting records with acks=1.
+        harm: client
+        needs: [zookeeper]
   unnoticed:
     uninformed: >-
       Only records with acks=1 are lost, and no property covers them. The loss is reported as an allowed outcome.

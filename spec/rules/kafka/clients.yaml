@@ -77,7 +77,7 @@
   also: [KAFKA-12257]
   choice: kafka.lastSeenEpoch
   history:
-    - { is: always, until: 3.1.0, see: KAFKA-13488 }
+    - { is: always, until: 3.1.0, backports: [2.8.2, 3.0.1], see: KAFKA-13488 }
   unnoticed:
     forgotten: >-
       A client that forgets more accepts more responses, and recovers sooner.
@@ -96,7 +96,14 @@
     lines: [557, 603]
   choice: kafka.clientTopicIds
   history:
-    - { is: ignored, from: 2.8.0, until: 3.0.0, see: KAFKA-12257 }
+    - is: ignored
+      from: 2.8.0
+      until: 3.0.0
+      backports: [2.8.2]
+      see: KAFKA-12257
+      bug:
+        says: Clients ignore topic ids, so they refuse the metadata of a topic that was deleted and created again.
+        harm: unread
   unnoticed:
     ignored: >-
       Only `clients-recover` detects it, and that property is checked only on request.
@@ -177,7 +184,13 @@
     - { repo: apache/kafka, commit: 18a913733fb71c0178e80cc4805251d1600e7fac, path: clients/src/main/java/org/apache/kafka/common/Cluster.java, lines: [131, 136] }
   choice: kafka.unlistedLeader
   history:
-    - { is: throws, from: 2.3.1, until: 2.4.0, see: KAFKA-9261 }
+    - is: throws
+      from: 2.3.1
+      until: 2.4.0
+      see: KAFKA-9261
+      bug:
+        says: A client throws a NullPointerException if outdated metadata lacks the leader that it knows.
+        harm: client
   unnoticed:
     throws: >-
       Only `clients-do-not-fail` detects it, and that property is checked only on request.
@@ -199,7 +212,14 @@
     lines: [535, 556]
   choice: kafka.fencedLookup
   history:
-    - { is: repeats, from: 2.3.0, until: 2.5.0, see: KAFKA-9535 }
+    - is: repeats
+      from: 2.3.0
+      until: 2.5.0
+      backports: [2.4.1]
+      see: KAFKA-9535
+      bug:
+        says: A consumer repeats a lookup of an offset with an old leader epoch, until something else refreshes its metadata.
+        harm: unread
   unnoticed:
     repeats: >-
       No property says that a lookup succeeds.
@@ -667,7 +687,13 @@
     lines: [815, 847]
   choice: kafka.undefinedEpochEnd
   history:
-    - { is: seeks, from: 2.3.0, until: 2.6.0, see: KAFKA-9840 }
+    - is: seeks
+      from: 2.3.0
+      until: 2.6.0
+      see: KAFKA-9840
+      bug:
+        says: After a leader change, a consumer seeks to -1 instead of resetting its offset if the leader does not know where its last epoch ends.
+        harm: client
   unnoticed:
     seeks: >-
       Only `clients-do-not-fail` detects it, and that property is checked only on request.
@@ -730,7 +756,14 @@
     lines: [2000, 2016]
   choice: kafka.preferredFollowers
   history:
-    - { is: any, from: 2.4.0, until: 3.4.0, see: KAFKA-14372 }
+    - is: any
+      from: 2.4.0
+      until: 3.4.0
+      backports: [3.3.2]
+      see: KAFKA-14372
+      bug:
+        says: A leader sends consumers to a follower outside the ISR, which may replicate nothing.
+        harm: unread
   unnoticed:
     any: >-
       It needs `kafka.consumerReplica=follower`. Only `clients-recover` detects it, and that property is checked
@@ -751,7 +784,12 @@
     lines: [279, 294]
   choice: kraft.fencedFollower
   history:
-    - { is: named, until: 3.7.0, see: KAFKA-15390 }
+    - is: named
+      until: 3.7.0
+      see: KAFKA-15390
+      bug:
+        says: A leader sends consumers to a fenced follower, which their metadata does not list.
+        harm: unread
   unnoticed:
     named: >-
       It needs `kafka.consumerReplica=follower` and `kafka.preferredFollowers=any`. Only `clients-recover` detects it,
@@ -770,7 +808,14 @@
     lines: [1155, 1161]
   choice: kafka.unknownFollower
   history:
-    - { is: waits, from: 2.4.0, until: 3.4.0, see: KAFKA-14379 }
+    - is: waits
+      from: 2.4.0
+      until: 3.4.0
+      backports: [3.3.2]
+      see: KAFKA-14379
+      bug:
+        says: A consumer that is sent to an unknown follower asks the leader again, and gets no records.
+        harm: unread
   unnoticed:
     waits: >-
       It needs `kafka.consumerReplica=follower`. Only `clients-recover` detects it, and that property is checked

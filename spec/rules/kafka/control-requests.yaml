@@ -19,7 +19,7 @@
   choice: kafka.brokerEpochInControlRequests
   history:
     - { is: off, until: 2.2.0, see: KIP-380 }
-    - { is: exact, until: 2.6.0, see: KAFKA-9839 }
+    - { is: exact, until: 2.6.0, backports: [2.5.1], see: KAFKA-9839 }
   status: modelled
 
 - id: kafka.controller-epoch-check
@@ -79,7 +79,14 @@
   also: [KAFKA-9769]
   choice: kafka.failedLogCreation
   history:
-    - { is: abortsRequest, from: 1.1.0, until: 2.7.0, see: KAFKA-9769 }
+    - is: abortsRequest
+      from: 1.1.0
+      until: 2.7.0
+      see: KAFKA-9769
+      bug:
+        says: A log that cannot be created ends the whole LeaderAndIsr request, so its other partitions stay as they were.
+        harm: outage
+        needs: [zookeeper]
   status: modelled
   coarse: >-
     The failure has a budget, and only a follower without a log can have it. Older brokers also read the settings of
@@ -104,7 +111,13 @@
   since: "2.8"
   choice: kafka.topicIds
   history:
-    - { is: off, until: 2.8.0, see: KIP-516 }
+    - is: off
+      until: 2.8.0
+      see: KIP-516
+      bug:
+        says: Topics have no ids, so a topic that is deleted and created again can reuse the old log.
+        harm: divergence
+        needs: [zookeeper]
   status: modelled
 
 - id: kafka.stop-replica
@@ -128,7 +141,7 @@
   choice: kafka.stopReplicaEpoch
   history:
     - { is: none, until: 2.6.0, see: KIP-570 }
-    - { is: above, until: 3.5.0, see: KAFKA-13972 }
+    - { is: above, until: 3.5.0, backports: [3.4.1], see: KAFKA-13972 }
   status: modelled
   coarse: >-
     For a topic that is being deleted, only the request with deletion is sent.

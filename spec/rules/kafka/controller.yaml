@@ -93,7 +93,7 @@
   also: [KAFKA-4959]
   choice: kafka.interruptedResignation
   history:
-    - { is: barsBroker, from: 0.9.0.0, until: 0.11.0, see: KAFKA-4959 }
+    - { is: barsBroker, from: 0.9.0.0, until: 0.11.0, backports: [0.10.2.1], see: KAFKA-4959 }
   status: modelled
   coarse: >-
     A broker that cannot become active does not start an election, instead of being elected in vain. It fails to
@@ -357,7 +357,13 @@
   also: [KAFKA-12315, linkedin/kafka#117]
   choice: kafka.unsentRequests
   history:
-    - { is: kept, from: 2.1.0, see: KAFKA-12315 }
+    - is: kept
+      from: 2.1.0
+      see: KAFKA-12315
+      bug:
+        says: A controller keeps unsent requests when it is replaced. If it is elected again, each change of replicas fails.
+        harm: redundancy
+        needs: [zookeeper]
   status: modelled
 
 - id: kafka.control-channel

@@ -50,7 +50,7 @@
   also: [KAFKA-7415]
   choice: kafka.epochStart
   history:
-    - { is: onFirstAppend, from: 0.11.0, until: 2.1.0, see: KAFKA-7415 }
+    - { is: onFirstAppend, from: 0.11.0, until: 2.1.0, backports: [2.0.1], see: KAFKA-7415 }
   status: modelled
   coarse: >-
     Under the old rule Kafka did not add an entry that contradicted the list. Here the new entry always replaces
@@ -77,7 +77,8 @@
   reference: D2
   choice: kafka.becomeFollower
   history:
-    - { is: otherLeader, until: 2.1.0, see: KAFKA-7164 }
+    - { is: otherLeader, until: 2.0.1, see: KAFKA-7164 }
+    - { is: missedEpoch, until: 2.1.0, see: KIP-320 }
   unnoticed:
     missedEpoch: >-
       A patch release fixed the bug of `otherLeader` in this way. A follower that has missed an epoch restarts here
@@ -254,7 +255,7 @@
   reference: D7
   choice: kafka.divergingFetch
   history:
-    - { is: counted, from: 2.7.0, until: 3.0.0, see: KAFKA-13141 }
+    - { is: counted, from: 2.7.0, until: 3.0.0, backports: [2.7.2, 2.8.1], see: KAFKA-13141 }
   status: modelled
   coarse: >-
     There is no clock, so the leader does not know when a follower last caught up. Old releases computed the high
@@ -345,7 +346,7 @@
   also: [KAFKA-6003]
   choice: kafka.followerSequence
   history:
-    - { is: checked, from: 0.11.0, until: 1.0.0, see: KAFKA-6003 }
+    - { is: checked, from: 0.11.0, until: 1.0.0, backports: [0.11.0.2], see: KAFKA-6003 }
   status: modelled
 
 - id: kafka.diverging-response
@@ -364,7 +365,7 @@
   reference: D8
   choice: kafka.divergingResponse
   history:
-    - { is: highWatermarkFirst, from: 2.8.0, until: 3.5.0, see: KAFKA-14704 }
+    - { is: highWatermarkFirst, from: 2.8.0, until: 3.5.0, backports: [3.4.1], see: KAFKA-14704 }
   status: modelled
 
 - id: kafka.late-truncation
@@ -382,7 +383,7 @@
   also: [KAFKA-13207]
   choice: kafka.lateTruncation
   history:
-    - { is: made, from: 2.8.0, until: 3.0.0, see: KAFKA-13207 }
+    - { is: made, from: 2.8.0, until: 3.0.0, backports: [2.8.1], see: KAFKA-13207 }
   status: modelled
   coarse: >-
     Under `dropped` the truncation and the response are one step. Kafka releases a lock in between, and then does not
@@ -462,7 +463,7 @@
   reference: D10
   choice: kafka.isrExpansion
   history:
-    - { is: highWatermark, until: 2.1.0, see: KAFKA-7128 }
+    - { is: highWatermark, until: 2.1.0, backports: [2.0.1], see: KAFKA-7128 }
   status: modelled
 
 - id: kafka.isr-shrink
@@ -720,7 +721,7 @@
   reference: D13
   choice: kafka.epochEndResponse
   history:
-    - { is: taken, from: 2.1.0, until: 2.2.0, see: KAFKA-7786 }
+    - { is: taken, from: 2.1.0, until: 2.2.0, backports: [2.1.1], see: KAFKA-7786 }
   status: modelled
   coarse: >-
     With truncation on fetch, a follower does not ask where epochs end. So only the older choices of
@@ -741,7 +742,7 @@
   reference: D13
   choice: kafka.emptyEpochs
   history:
-    - { is: kept, from: 0.11.0, until: 2.7.0, see: KAFKA-10706 }
+    - { is: kept, from: 0.11.0, until: 2.7.0, backports: [2.6.1], see: KAFKA-10706 }
   status: modelled
 
 - id: kafka.alter-partition
@@ -800,7 +801,7 @@
   choice: kafka.alterPartitionError
   history:
     - { is: stuck, from: 2.7.0, until: 3.1.0, see: KAFKA-14010 }
-    - { is: reverted, from: 3.1.0, until: 3.3.0, see: KAFKA-14010 }
+    - { is: reverted, from: 3.1.0, until: 3.3.0, backports: [3.2.1], see: KAFKA-14010 }
   unnoticed:
     reverted: >-
       The change was not stored, so the committed ISR is right. The leader requests the change again if it is still needed.
@@ -987,7 +988,14 @@
   also: [KAFKA-12996]
   choice: kafka.divergingBelowLogStart
   history:
-    - { is: diverging, from: 2.8.0, until: 3.0.0, see: KAFKA-12996 }
+    - is: diverging
+      from: 2.8.0
+      until: 3.0.0
+      backports: [2.7.2, 2.8.1]
+      see: KAFKA-12996
+      bug:
+        says: The fetcher of a follower fails if its log has diverged, and ends below the start of the leader's log.
+        harm: redundancy
   status: modelled
 
 - id: kafka.deleted-last-epoch
@@ -1026,7 +1034,7 @@
   reference: D15
   choice: kafka.retention
   history:
-    - { is: belowLogEnd, until: 1.0.0, see: KAFKA-5634 }
+    - { is: belowLogEnd, until: 1.0.0, backports: [0.11.0.1], see: KAFKA-5634 }
   status: modelled
   coarse: >-
     Retention deletes one record at a time, as if each were a segment, at any moment and within a budget. DeleteRecords
@@ -1057,7 +1065,7 @@
   also: [KAFKA-9491]
   choice: kafka.highWatermarkBelowLogStart
   history:
-    - { is: kept, until: 2.5.0, see: KAFKA-9491 }
+    - { is: kept, from: 0.11.0, until: 2.5.0, backports: [2.4.1], see: KAFKA-9491 }
   status: modelled
 
 - id: kafka.offset-for-leader-epoch-request

@@ -282,8 +282,8 @@
   reference: Z14c
   status: modelled
   coarse: >-
-    The periodic check is on by default in Kafka. Here it needs ZooKeeper and `kafka.autoLeaderRebalance`. Without that,
-    `budgets.preferredElections` covers it, because an election can come at any time.
+    The periodic check (`kafka.autoLeaderRebalance`) can come at any time, and ignores how many partitions of a broker are
+    imbalanced.
   hides:
     - see: KAFKA-13682
       until: 3.2.0
@@ -438,7 +438,14 @@
   choice: kafka.offlineIsr
   history:
     - { is: emptied, until: 0.8.2.0, see: KAFKA-1028 }
-    - { is: emptiedIfUnclean, from: 0.8.2.0, until: 1.1.0, see: KAFKA-5083 }
+    - is: emptiedIfUnclean
+      from: 0.8.2.0
+      until: 1.1.0
+      see: KAFKA-5083
+      bug:
+        says: The last replica leaves the ISR where unclean elections are allowed. If they are forbidden later, nobody can lead.
+        harm: outage
+        needs: [zookeeper]
   unnoticed:
     emptiedIfUnclean: >-
       It changes nothing unless `kafka.uncleanElection` is `on`. Then it violates `isr-within-replicas`.

@@ -98,7 +98,7 @@
   reference: CB5, CB6
   choice: kraft.shutdownOffset
   history:
-    - { is: moved, until: 3.4.0, see: KAFKA-14292 }
+    - { is: moved, until: 3.4.0, backports: [3.3.2], see: KAFKA-14292 }
   status: modelled
   coarse: >-
     It stops in the same step in which the controller allows it.
@@ -245,7 +245,7 @@
   reference: BM1, RS4
   choice: kraft.snapshotLoad
   history:
-    - { is: merges, from: 3.4.0, until: 3.5.0, see: KAFKA-14894 }
+    - { is: merges, from: 3.4.0, until: 3.5.0, backports: [3.4.1], see: KAFKA-14894 }
   status: modelled
   coarse: >-
     The snapshot has all that is committed. Of what is gone, only topics are kept. A batch has one offset here, so
@@ -356,8 +356,8 @@
   reference: CB3
   choice: kraft.registeredAgain
   history:
-    - { is: fenced, from: 3.7.0, until: 3.8.0, see: KAFKA-16757 }
-    - { is: newEpoch, from: 3.8.0, until: 3.9.0, see: KAFKA-16952 }
+    - { is: fenced, from: 3.7.0, until: 3.8.0, backports: [3.7.1], see: KAFKA-16757 }
+    - { is: newEpoch, until: 3.9.0, see: KAFKA-16952 }
   status: modelled
 
 - id: kraft.failed-directory
@@ -376,7 +376,7 @@
   choice: kraft.failedDirectory
   history:
     - { is: stopsBroker, until: 3.7.0, see: KIP-858 }
-    - { is: createsAgain, from: 3.7.0, until: 3.8.0, see: KAFKA-16234 }
+    - { is: createsAgain, from: 3.7.0, until: 3.8.0, backports: [3.7.1], see: KAFKA-16234 }
   unnoticed:
     stopsBroker: >-
       This is a crash of the broker, which violates no property.

@@ -119,7 +119,24 @@
   status: modelled
   coarse: >-
     Two timers are one step, and auto.leader.rebalance.enable is always true for it. The step leaves out partitions that have a
-    leader. `budgets.preferredElections` covers those.
+    leader, which are the subject of kraft.leader-rebalance.
+  hides: none found
+
+- id: kraft.leader-rebalance
+  says: >-
+    Every five minutes the controller holds a preferred election for each partition that its first replica does not lead.
+  details: >-
+    It needs auto.leader.rebalance.enable, which is `kafka.autoLeaderRebalance` here. The first replica leads if it is active and in
+    the ISR. Unlike the controller with ZooKeeper, this one ignores leader.imbalance.per.broker.percentage.
+  source:
+    repo: apache/kafka
+    commit: d79bd502ec7fa49335afa422f442af80ed0ab8f6
+    path: metadata/src/main/java/org/apache/kafka/controller/ReplicationControlManager.java
+    lines: [1784, 1873]
+  also: [KAFKA-13682]
+  status: modelled
+  coarse: >-
+    One step moves one partition, and can come at any time. So a cluster that settles has always waited for the timer.
   hides: none found
 
 - id: kraft.replica-directories

@@ -53,7 +53,7 @@
     lines: [972, 981]
   choice: kraft.failedReplay
   history:
-    - { is: skips, until: 3.4.0, see: KAFKA-14275 }
+    - { is: skips, until: 3.4.0, backports: [3.3.2], see: KAFKA-14275 }
   status: modelled
   coarse: >-
     The error does not happen again after a restart. The model knows that a controller has skipped a record, but not

@@ -184,7 +184,7 @@
   reference: RS1-RS4
   choice: kraft.snapshotFlush
   history:
-    - { is: later, until: 3.6.0, see: KAFKA-15312 }
+    - { is: later, until: 3.6.0, backports: [3.5.2], see: KAFKA-15312 }
   status: modelled
   coarse: >-
     In the model, a log begins with the metadata that results from its deleted records. Writing a snapshot and

@@ -33,7 +33,7 @@
   reference: R3
   choice: zookeeper.epochFiles
   history:
-    - { is: memoryFirst, until: 3.7.0, see: ZOOKEEPER-2307 }
+    - { is: memoryFirst, until: 3.7.0, backports: [3.5.8, 3.6.3], see: ZOOKEEPER-2307 }
   status: modelled
 
 - id: zookeeper.truncated-snapshot
@@ -139,7 +139,12 @@
     - { is: counted, until: 3.4.0, see: ZOOKEEPER-1046 }
     - { is: parentRequired, from: 3.4.2, until: 3.4.6, see: ZOOKEEPER-1573 }
     - { is: withoutPzxid, until: 3.5.5, see: ZOOKEEPER-3125 }
-    - { is: withoutSessionPzxid, until: 3.6.0, see: ZOOKEEPER-3145 }
+    - is: withoutSessionPzxid
+      until: 3.6.0
+      see: ZOOKEEPER-3145
+      bug:
+        says: After a replay of the log, a parent lacks the zxid of a child that the end of a session has deleted.
+        harm: divergence
   status: modelled
 
 - id: zookeeper.multi-rollback
@@ -198,7 +203,13 @@
   also: [ZOOKEEPER-3701]
   choice: zookeeper.failedTruncation
   history:
-    - { is: goesOn, from: 3.4.4, until: 3.5.7, see: ZOOKEEPER-3701 }
+    - is: goesOn
+      from: 3.4.4
+      until: 3.5.7
+      see: ZOOKEEPER-3701
+      bug:
+        says: After a failed truncation, a server silently writes no more snapshots.
+        harm: divergence
   status: modelled
   coarse: >-
     A failed truncation removes nothing, and the log can still be written afterwards.
@@ -218,7 +229,12 @@
   also: [ZOOKEEPER-3144]
   choice: zookeeper.sessionProgress
   history:
-    - { is: zxidFirst, until: 3.6.0, see: ZOOKEEPER-3144 }
+    - is: zxidFirst
+      until: 3.6.0
+      see: ZOOKEEPER-3144
+      bug:
+        says: A snapshot claims the start or end of a session, but has the sessions from before it.
+        harm: divergence
   status: modelled
   coarse: >-
     Only a snapshot that a learner writes to its own disk can begin in between.

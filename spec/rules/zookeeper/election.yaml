@@ -112,7 +112,7 @@
   also: [ZOOKEEPER-3756, ZOOKEEPER-2930, ZOOKEEPER-2164]
   choice: zookeeper.electionConnections
   history:
-    - { is: oneAfterAnother, until: 3.7.0, see: ZOOKEEPER-3756 }
+    - { is: oneAfterAnother, until: 3.7.0, backports: [3.5.8, 3.6.1], see: ZOOKEEPER-3756 }
   status: modelled
   coarse: >-
     Under `oneAfterAnother` a server sends no votes as long as another one is isolated. A real server sends them

@@ -277,7 +277,7 @@
   reference: R3
   choice: zookeeper.bootEpoch
   history:
-    - { is: fromSnapshot, from: 3.4.6, until: 3.5.5, see: ZOOKEEPER-2354 }
+    - { is: fromSnapshot, from: 3.4.6, until: 3.5.0, see: ZOOKEEPER-2354 }
   unnoticed:
     fromLog: This is the safer rule, and no release has it.
   status: modelled
@@ -333,7 +333,7 @@
   also: [ZOOKEEPER-2872, ZOOKEEPER-4433]
   choice: zookeeper.learnerSnapshot
   history:
-    - { is: unsynced, until: 3.6.0, see: ZOOKEEPER-2872 }
+    - { is: unsynced, until: 3.6.0, backports: [3.5.10], see: ZOOKEEPER-2872 }
   status: modelled
 
 - id: zookeeper.missing-snapshot
@@ -351,7 +351,7 @@
   reference: R6
   choice: zookeeper.missingSnapshot
   history:
-    - { is: startsEmpty, until: 3.5.5, see: ZOOKEEPER-2325 }
+    - { is: startsEmpty, until: 3.5.3, see: ZOOKEEPER-2325 }
   status: modelled
   coarse: >-
     A server that refuses to start is the same as one that is down. If its operator then clears it, that is the loss

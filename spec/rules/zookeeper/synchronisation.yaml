@@ -278,8 +278,8 @@
   reference: S8
   choice: zookeeper.newLeaderLog
   history:
-    - { is: none, until: 3.7.0, see: ZOOKEEPER-3911 }
-    - { is: queued, until: 3.9.2, see: ZOOKEEPER-4646 }
+    - { is: none, until: 3.7.0, backports: [3.5.10, 3.6.3], see: ZOOKEEPER-3911 }
+    - { is: queued, until: 3.9.2, backports: [3.8.5], see: ZOOKEEPER-4646 }
     - { is: all, until: 3.9.3, see: ZOOKEEPER-4394 }
   status: modelled
 
@@ -299,7 +299,7 @@
   reference: S8
   choice: zookeeper.newLeaderEpoch
   history:
-    - { is: beforeLog, until: 3.9.2, see: ZOOKEEPER-4643 }
+    - { is: beforeLog, until: 3.9.2, backports: [3.8.5], see: ZOOKEEPER-4643 }
   status: modelled
 
 - id: zookeeper.synchronised-transactions
@@ -341,7 +341,7 @@
   reference: B14
   choice: zookeeper.lookingDatabase
   history:
-    - { is: asItWas, until: 3.4.12, see: ZOOKEEPER-2845 }
+    - { is: asItWas, until: 3.5.4, backports: [3.4.12], see: ZOOKEEPER-2845 }
   status: modelled
 
 - id: zookeeper.looking-log-thread
@@ -360,7 +360,7 @@
   reference: B14
   choice: zookeeper.lookingLogThread
   history:
-    - { is: stoppedLate, until: 3.7.0, see: ZOOKEEPER-3642 }
+    - { is: stoppedLate, until: 3.7.0, backports: [3.5.10, 3.6.3], see: ZOOKEEPER-3642 }
     - { is: leftRunning, until: 3.9.3, see: ZOOKEEPER-4712 }
   status: modelled
 
@@ -380,7 +380,7 @@
   reference: B14
   choice: zookeeper.incompleteSnapshot
   history:
-    - { is: kept, until: 3.7.0, see: ZOOKEEPER-3642 }
+    - { is: kept, until: 3.7.0, backports: [3.5.10, 3.6.3], see: ZOOKEEPER-3642 }
   status: modelled
 
 - id: zookeeper.incomplete-truncation
@@ -462,7 +462,7 @@
   reference: S7
   choice: zookeeper.differenceZxid
   history:
-    - { is: atOnce, until: 3.4.11, see: ZOOKEEPER-2355 }
+    - { is: atOnce, until: 3.5.4, backports: [3.4.11], see: ZOOKEEPER-2355 }
   status: modelled
 
 - id: zookeeper.new-leader-steps

@@ -14,8 +14,20 @@
   also: [ZOOKEEPER-2247]
   choice: zookeeper.failedLeader
   history:
-    - { is: stays, from: 3.4.7, until: 3.4.9, see: ZOOKEEPER-2247 }
-    - { is: stays, from: 3.5.1, until: 3.5.3, see: ZOOKEEPER-2247 }
+    - is: stays
+      from: 3.4.7
+      until: 3.4.9
+      see: ZOOKEEPER-2247
+      bug:
+        says: A leader whose log fails stops serving, but still pings its followers, so they elect no other leader.
+        harm: outage
+    - is: stays
+      from: 3.5.1
+      until: 3.5.3
+      see: ZOOKEEPER-2247
+      bug:
+        says: A leader whose log fails stops serving, but still pings its followers, so they elect no other leader.
+        harm: outage
   status: modelled
   coarse: >-
     Under `stays` the leader handles no packet at all. A learner whose log thread fails always looks for a leader.
@@ -35,7 +47,13 @@
   also: [ZOOKEEPER-2380]
   choice: zookeeper.leaderShutdown
   history:
-    - { is: withLock, from: 3.5.0, until: 3.5.2, see: ZOOKEEPER-2380 }
+    - is: withLock
+      from: 3.5.0
+      until: 3.5.2
+      see: ZOOKEEPER-2380
+      bug:
+        says: A leader deadlocks while it steps down, and neither serves nor looks for a leader until it is restarted.
+        harm: outage
   status: modelled
 
 - id: zookeeper.looking-commit-thread

@@ -3,7 +3,10 @@
 // Invariants: a run depends only on the plan and its number. Workers take the runs in order, and results are counted in order, up to
 // the first failure. So with a deterministic adapter, the number of workers changes no result.
 
+import { decide } from "../../report/decide.ts"
+import type { ReportedDoubt } from "../../report/report.ts"
 import { invariant } from "../../support/errors.ts"
+import { maskSecrets } from "../../support/secrets/known.ts"
 import { formatCount } from "../../support/text.ts"
 import { listCheckedOperations } from "../cluster/events.ts"
 import { TooManyOutcomes } from "../cluster/oracle.ts"
@@ -14,6 +17,7 @@ import { listNodeOperations } from "../protocol/steps.ts"
 import type { ImplementationOptions } from "../protocol/types.ts"
 import {
   type AdapterEvents,
+  type AdapterFinding,
   type AdapterReport,
   addCount,
   type FinishedAdapterRun,
@@ -39,13 +43,14 @@ const countedNamesMax = 50
 /** If known failures cut more of the runs short, a pass would say too little. */
 const cutShortShareMax = 0.9
 
-const notes = {
-  passedReplay:
-    "The bug may remain: timing or elections may differ in a replay. To repeat it more, raise runs (--runs).",
+const passedReplay =
+  "The bug may remain: timing or elections may differ in a replay. To repeat it more, raise runs (--runs)."
+
+const doubts = {
   notAlone:
-    "A run failed beside other clusters, and passed alone. Give each cluster its own state and randomness, or leave out manyClusters. The failure was:",
+    "a run failed beside other clusters, and passed alone. Give each cluster its own state and randomness, or leave out manyClusters. The failure was:",
   mostlyCutShort:
-    "Known failures cut nearly all runs short, so little else was checked. Fix them, or leave out the operation that they need.",
+    "known failures cut nearly all runs short, so little else was checked. Fix them, or leave out the operation that they need",
 } as const
 
 /**
@@ -66,8 +71,8 @@ export class AdapterCheck {
   readonly #notes = new Set<string>()
   readonly #sizes = new Set<number>()
   readonly #replay: ReplayTally | undefined
+  readonly #doubts: ReportedDoubt[] = []
   #runCount = 0
-  #isUndecided = false
 
   constructor(connections: readonly [AdapterConnection, ...AdapterConnection[]], options: ImplementationOptions) {
     this.#plan = planAdapterRuns(connections[0], options)
@@ -93,11 +98,12 @@ export class AdapterCheck {
     const usable = this.#connections.filter(({ isSibling }) => !(isSibling && first.hasEnded?.()))
     const failed = await this.#search(replay === undefined ? usable : [first], runCount, budget)
     if (failed) return this.#report(await this.#examine(failed))
-    if (this.#runner.limits.shouldStop()) this.#leaveUndecided("The check was stopped before its end.")
+    if (this.#runner.limits.shouldStop()) this.#leaveUndecided("stopped", "the check was stopped before its end")
     if (!this.#isUndecided && this.#runCount < runCount && Number.isFinite(runCount))
-      this.#leaveUndecided(`The budget ended before all ${formatCount(runCount, "run")} were made.`)
+      this.#leaveUndecided("stopped", `the budget ended before all ${formatCount(runCount, "run")} were made`)
     if (this.#replay && !this.#isUndecided) this.#judgeReplay(this.#replay)
-    if (this.#runner.known.cutShortCount > cutShortShareMax * this.#runCount) this.#leaveUndecided(notes.mostlyCutShort)
+    if (this.#runner.known.cutShortCount > cutShortShareMax * this.#runCount)
+      this.#leaveUndecided("cut-short", doubts.mostlyCutShort)
     return this.#report(undefined)
   }
 
@@ -164,7 +170,7 @@ export class AdapterCheck {
     }
     const giveUp = (error: unknown): void => {
       isOver = true
-      if (error instanceof TooManyOutcomes) this.#leaveUndecided(error.message)
+      if (error instanceof TooManyOutcomes) this.#leaveUndecided("too-many-outcomes", error.message)
       else if (!shouldStop()) errors.push(error)
     }
     await Promise.all(connections.map((connection) => work(connection).catch(giveUp)))
@@ -182,13 +188,17 @@ export class AdapterCheck {
    */
   async #confirmAlone({ failure }: FinishedAdapterRun, end: number): Promise<FinishedAdapterRun | undefined> {
     const again = await this.#search(this.#connections.slice(0, 1), end)
-    if (again === undefined) this.#leaveUndecided(`${notes.notAlone}\n${failure?.message}`)
+    if (again === undefined)
+      this.#leaveUndecided("not-reproduced", `${doubts.notAlone}\n${failure?.message.replace(/\.$/, "")}`)
     return again
   }
 
-  #leaveUndecided(reason: string): void {
-    this.#isUndecided = true
-    this.#notes.add(reason)
+  #leaveUndecided(kind: string, says: string): void {
+    if (!this.#doubts.some((one) => one.says === says)) this.#doubts.push({ kind, says })
+  }
+
+  get #isUndecided(): boolean {
+    return this.#doubts.length > 0
   }
 
   #count(finished: SearchedRun): void {
@@ -219,12 +229,15 @@ export class AdapterCheck {
     const { violated = "" } = this.#plan
     const missing = findMissingForRule(violated, this.#connections[0], this.#counts)
     if (missing !== undefined)
-      this.#leaveUndecided(`The saved run violated ${violated}, which is checked only if the adapter has ${missing}.`)
-    if (tally.wholeRunCount === 0) this.#isUndecided = true
-    else if (this.#connections[0].subject !== "nodes") this.#notes.add(notes.passedReplay)
+      this.#leaveUndecided(
+        "unchecked-rule",
+        `the saved run violated ${violated}, which is checked only if the adapter has ${missing}`,
+      )
+    if (tally.wholeRunCount === 0) this.#leaveUndecided("skipped-events", "no run had all the saved events")
+    else if (this.#connections[0].subject !== "nodes") this.#notes.add(passedReplay)
   }
 
-  #examine(failed: FinishedAdapterRun): Promise<AdapterReport["difference"]> {
+  #examine(failed: FinishedAdapterRun): Promise<AdapterFinding> {
     return examineFailure(failed, {
       connection: this.#connections[0],
       options: this.#options,
@@ -241,16 +254,26 @@ export class AdapterCheck {
     return subject === "nodes" ? listNodeOperations(settings) : listCheckedOperations(subject)
   }
 
-  #report(difference: AdapterReport["difference"]): AdapterReport {
+  #report(difference: AdapterFinding | undefined): AdapterReport {
     const { subject, has, settings } = this.#connections[0]
     const { operations, seen, messages, coverage } = this.#counts
     const { shard, replay, skipRules = [] } = this.#options
     const { known, nondeterminism } = this.#runner
     const all = this.#listOperations()
     const used = all.filter((op) => operations.has(op))
-    const withoutDifference = this.#isUndecided ? "undecided" : "passed"
     const report: Omit<AdapterReport, "text"> = {
-      verdict: difference ? "violated" : withoutDifference,
+      ...decide({
+        faults: replay === undefined ? "search" : "given",
+        findings: [...(difference ? [difference] : []), ...known.listFindings()],
+        accepted: { bugs: [...this.#plan.known.keys()] },
+        doubts: this.#doubts,
+        notes: [
+          ...(nondeterminism === undefined ? [] : [nondeterminism]),
+          ...this.#notes,
+          ...listUnusedInputNotes(this.#connections[0]),
+          ...(shard ? [`These are the runs of shard ${shard.index}/${shard.count}.`] : []),
+        ],
+      }),
       subject,
       nodes: this.#plan.nodes.filter((size) => difference || this.#isUndecided || this.#sizes.has(size)),
       seed: this.#plan.seed,
@@ -269,14 +292,7 @@ export class AdapterCheck {
       ...(this.#replay?.skippedEvents.size && { skippedEvents: [...this.#replay.skippedEvents] }),
       ...(skipRules.length > 0 && { skippedRules: skipRules }),
       ...(this.#plan.known.size > 0 && { known: known.list(), cutShort: known.cutShortCount }),
-      notes: [
-        ...(nondeterminism === undefined ? [] : [nondeterminism]),
-        ...this.#notes,
-        ...listUnusedInputNotes(this.#connections[0]),
-        ...(shard ? [`These are the runs of shard ${shard.index}/${shard.count}.`] : []),
-      ],
-      ...(difference && { difference }),
     }
-    return { ...report, text: formatAdapterReport(report, settings) }
+    return { ...report, text: maskSecrets(formatAdapterReport(report, settings)) }
   }
 }

@@ -6,9 +6,9 @@ import { runNodes } from "../nodes/run/run.ts"
 import { newRecovery } from "../nodes/simulate/events.ts"
 import { type AdapterConnection, AdapterError } from "../protocol/connection.ts"
 import type { NodeRun } from "../protocol/node-types.ts"
-import { adapterRules, RuleViolation, raftStateRules } from "../protocol/rules.ts"
+import { RuleViolation, raftStateRules } from "../protocol/rules.ts"
 import type { ImplementationOptions } from "../protocol/types.ts"
-import type { AdapterReport, FinishedAdapterRun } from "../result/finished-run.ts"
+import { type AdapterFinding, type FinishedAdapterRun, toFinding } from "../result/finished-run.ts"
 import type { AdapterPlan } from "./plan.ts"
 import { formatAdapterError } from "./report.ts"
 import type { AdapterRunner } from "./runner.ts"
@@ -44,10 +44,7 @@ export interface FailedCheck {
 }
 
 /** Shrinks and saves a failure. If it is an error of the adapter, and no violation, that error is then thrown. */
-export async function examineFailure(
-  failed: FinishedAdapterRun,
-  check: FailedCheck,
-): Promise<AdapterReport["difference"]> {
+export async function examineFailure(failed: FinishedAdapterRun, check: FailedCheck): Promise<AdapterFinding> {
   const { connection, runner } = check
   const { replay } = check.options
   const canShrink = replay === undefined && !hangs(failed) && !isTooLarge(failed)
@@ -61,15 +58,7 @@ export async function examineFailure(
   if (run.subject === "nodes") await runner.repeatFailure(connection, shrunk)
   if (run.subject === "nodes" && replay === undefined) await adviseOn(run, failure, check)
   for (const note of runner.known.explainMismatches(shrunk)) check.addNote(note)
-  return {
-    rule: failure.rule,
-    explanation: adapterRules[failure.rule],
-    ...(failure.message !== "" && { detail: failure.message }),
-    run,
-    shrunkFrom: failed.run.events.length,
-    timeline: shrunk.buildTimeline(),
-    ...(file !== undefined && { file }),
-  }
+  return { ...toFinding(shrunk, failure, file), shrunkFrom: failed.run.events.length }
 }
 
 const isTooLarge = ({ failure }: FinishedAdapterRun): boolean => failure instanceof AdapterError && failure.isTooLarge

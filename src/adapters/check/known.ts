@@ -11,7 +11,13 @@ import { formatList } from "../../support/text.ts"
 import type { NodeEvent } from "../protocol/node-types.ts"
 import { RuleViolation } from "../protocol/rules.ts"
 import type { KnownFailure } from "../protocol/types.ts"
-import type { AdapterEvents, AdapterRun, FinishedAdapterRun } from "../result/finished-run.ts"
+import {
+  type AdapterEvents,
+  type AdapterFinding,
+  type AdapterRun,
+  type FinishedAdapterRun,
+  toFinding,
+} from "../result/finished-run.ts"
 import { haveSameSymptom } from "./symptom.ts"
 
 /** A folder stands for its JSON files. */
@@ -163,6 +169,15 @@ export class KnownFailures {
       runs,
       cutShort,
     }))
+  }
+
+  /** Those that some run has hit. Each is a known bug, which has its file for a name. */
+  listFindings(): readonly AdapterFinding[] {
+    return this.#entries.flatMap(({ file, replayed, runs }) =>
+      runs > 0 && replayed.failure instanceof RuleViolation
+        ? { ...toFinding(replayed, replayed.failure, file), cause: { kind: "known-bug", id: file } }
+        : [],
+    )
   }
 
   #listAlike(finished: FinishedAdapterRun): readonly KnownEntry[] {

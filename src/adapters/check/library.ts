@@ -1,3 +1,4 @@
+import { assertPass } from "../../report/assert.ts"
 import { connectInProcess } from "../connect/in-process.ts"
 import type { NodeAdapter, NodeReport } from "../protocol/node-types.ts"
 import type { ImplementationAdapter, ImplementationOptions, ImplementationReport } from "../protocol/types.ts"
@@ -40,10 +41,9 @@ export async function assertImplementation(
   adapter: ImplementationAdapter | NodeAdapter,
   options: ImplementationOptions = {},
 ): Promise<AdapterReport> {
-  const report = await new AdapterCheck([connectInProcess(adapter)], options).run()
-  if (report.verdict === "passed") return report
-  const file = report.difference?.file
-  const replay =
-    file === undefined ? "" : `\n  To run it again, pass { replay: ${JSON.stringify(file)} } as the second argument`
-  throw new Error(report.text + replay)
+  return assertPass(await new AdapterCheck([connectInProcess(adapter)], options).run(), ({ violations, text }) => {
+    const file = violations[0]?.file
+    if (file === undefined) return text
+    return `${text}\n  To run it again, pass { replay: ${JSON.stringify(file)} } as the second argument`
+  })
 }

@@ -1,5 +1,6 @@
 // The text of a report. A pass lists what ran and what was not checked, and a violation shows its timeline.
 
+import { describeDoubts, formatHeadline } from "../../report/text.ts"
 import { formatBuild } from "../../support/build-id.ts"
 import { alignColumns } from "../../support/columns.ts"
 import { formatCount, formatList, formatNumber, wrapText } from "../../support/text.ts"
@@ -7,7 +8,13 @@ import { formatNodeTimeline } from "../nodes/report/timeline.ts"
 import { AdapterError, ProtocolError } from "../protocol/connection.ts"
 import type { NodeSettings } from "../protocol/node-types.ts"
 import type { ComparisonRow, KnownFailure } from "../protocol/types.ts"
-import type { AdapterReport, AdapterRow, AdapterRun, FinishedAdapterRun } from "../result/finished-run.ts"
+import type {
+  AdapterFinding,
+  AdapterReport,
+  AdapterRow,
+  AdapterRun,
+  FinishedAdapterRun,
+} from "../result/finished-run.ts"
 
 type ReportData = Omit<AdapterReport, "text">
 
@@ -60,7 +67,8 @@ const limits = {
 } as const
 
 export function formatAdapterReport(report: ReportData, settings: NodeSettings | undefined): string {
-  const { difference, notes } = report
+  const [difference] = report.violations
+  const notes = [...describeDoubts(report), ...report.notes]
   const lines = difference ? formatDifference(report, difference) : formatCoverage(report, settings)
   return [...lines, ...formatKnownFailures(report), ...notes.flatMap((note) => wrapLines(note))].join("\n")
 }
@@ -83,7 +91,7 @@ const listCounts = (counts: Readonly<Record<string, number>> = {}): readonly str
   Object.entries(counts).map(([name, count]) => `${name} ${formatNumber(count)}`)
 
 function formatCoverage(report: ReportData, settings: NodeSettings | undefined): readonly string[] {
-  const { verdict, subject, nodes, seed, runs, operations, seen, messages, leftOut, unused } = report
+  const { subject, nodes, seed, runs, operations, seen, messages, leftOut, unused } = report
   const lists = {
     Ran: listCounts(operations),
     Saw: listCounts(seen).map((text) => text.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)),
@@ -115,7 +123,10 @@ function formatCoverage(report: ReportData, settings: NodeSettings | undefined):
   const skipped = without.length > 0 ? `, without ${formatList(without)}` : ""
   const hasHits = report.known?.some((one) => one.runs > 0)
   return [
-    `${verdict === "passed" ? "✓" : "?"} ${verdict}: ${hasHits ? "only known failures" : outcome} in ${formatCount(runs, "run")} with ${sizes} node${sizes === "1" ? "" : "s"} (seed ${seed}, ${formatBuild()})${skipped}`,
+    formatHeadline(
+      report,
+      `${hasHits ? "only known failures" : outcome} in ${formatCount(runs, "run")} with ${sizes} node${sizes === "1" ? "" : "s"} (seed ${seed}, ${formatBuild()})${skipped}`,
+    ),
     ...Object.entries(lists)
       .filter(([, items]) => items.length > 0)
       .flatMap(([label, items]) => wrapText(`${label}: ${items.join(", ")}`, width, "  ", "    ")),
@@ -133,10 +144,8 @@ function formatComparison(timeline: readonly ComparisonRow[]): readonly string[]
   return alignColumns([["", "Event", "Your system", "Model"], ...rows])
 }
 
-function formatDifference(
-  { runs, seed }: ReportData,
-  difference: NonNullable<ReportData["difference"]>,
-): readonly string[] {
+function formatDifference(report: ReportData, difference: AdapterFinding): readonly string[] {
+  const { runs, seed } = report
   const { rule, explanation, detail, run, shrunkFrom, timeline, file } = difference
   const topic = run.subject === "partition" ? `, min ISR ${run.minInsyncReplicas}, the rules of Kafka ${run.kafka}` : ""
   const start = run.subject === "nodes" ? `, started with seed ${run.seed}` : ""
@@ -145,7 +154,7 @@ function formatDifference(
   const retryCount = timeline.length - 1 - run.events.length
   const retries = retryCount > 0 ? ` The table also has ${formatCount(retryCount, "retry", "retries")}.` : ""
   return [
-    `✗ ${rule}`,
+    formatHeadline(report, rule),
     ...wrapText(explanation, width, "  "),
     "",
     ...(run.subject === "nodes"

@@ -4,6 +4,8 @@ import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { dirname, join } from "node:path"
 import * as z from "zod"
+import { formatName } from "../../formats/stored/formats.ts"
+import { openStored } from "../../formats/stored/open.ts"
 import { isRecord } from "../../support/collections.ts"
 import { checkDocument } from "../../support/validate.ts"
 import { readDocument } from "../../support/yaml/document.ts"
@@ -13,7 +15,7 @@ import { findIdleField, nodeEventSchema } from "../nodes/run/event-schema.ts"
 import { adapterDepthMax, nodeCountSchema } from "../protocol/options.ts"
 import type { AdapterRun } from "../result/finished-run.ts"
 
-const format = "quorate-implementation/1"
+const format = formatName("implementation")
 
 /** Reads, snapshots, releases and the recovery come on top of the depth. */
 const eventsMax = 4 * adapterDepthMax
@@ -78,7 +80,7 @@ export interface SavedAdapterRun {
 }
 
 export function readSavedRun(file: string): SavedAdapterRun {
-  const document = readDocument(file, "BAD_TRACE")
+  const document = openStored(readDocument(file, "BAD_TRACE"), "implementation")
   const schema: z.ZodType<AdapterRun & { format: string; violated?: string | undefined }> =
     isRecord(document.data) && document.data.subject === "nodes" ? savedNodeRun : savedRun
   const { format: _, violated, ...run } = checkDocument(document, schema, { code: "BAD_TRACE" })

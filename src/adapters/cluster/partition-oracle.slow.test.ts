@@ -77,13 +77,13 @@ test.each<[string, string, Changes, readonly ImplementationEvent[]]>([
   ["never shrinks its ISR", "isr-drops-failed-replicas", { isr: () => [1, 2, 3] }, [crash(2)]],
   ["never expands its ISR", "isr-has-caught-up-replicas", { restart() {} }, [crash(2), restart(2)]],
 ])("a cluster that %s violates %s", async (_, rule, changes, events) => {
-  expect((await replay(changes, events)).difference?.rule).toBe(rule)
+  expect((await replay(changes, events)).violations[0]?.rule).toBe(rule)
 })
 
 test("the release decides whether the last leader must wait for eligible replicas", async () => {
   const events = [crash(2), crash(3), crash(1), restart(1)]
   expect((await replay({}, events)).verdict).toBe("passed")
-  expect((await replay({}, events, "4.4")).difference?.rule).toBe("eligible-replicas-lead-first")
+  expect((await replay({}, events, "4.4")).violations[0]?.rule).toBe("eligible-replicas-lead-first")
 })
 
 test("a replay whose events cannot all run is undecided", async () => {
@@ -99,9 +99,11 @@ test("a saved difference replays, and is undecided for an adapter that lacks its
     cutFromController: undefined,
     cutFromBrokers: undefined,
   }
-  const { difference } = await check(bug, { save: `${root}/new/saved.json` })
+  const {
+    violations: [difference],
+  } = await check(bug, { save: `${root}/new/saved.json` })
   const options = { replay: difference?.file, runs: 1 }
-  expect((await check(bug, options)).difference?.timeline).toEqual(difference?.timeline)
+  expect((await check(bug, options)).violations[0]?.timeline).toEqual(difference?.timeline)
   expect((await check({}, options)).verdict).toBe("passed")
   expect((await check({ crash: undefined }, options)).verdict).toBe("undecided")
 })

@@ -156,7 +156,7 @@ export class PartitionOracle implements SubjectOracle {
       }
     }
     throw new TooManyOutcomes(
-      `An event had over ${formatNumber(outcomesMax)} legal outcomes. Add observations, or lower the depth.`,
+      `an event had over ${formatNumber(outcomesMax)} legal outcomes. Add observations, or lower the depth`,
     )
   }
 }

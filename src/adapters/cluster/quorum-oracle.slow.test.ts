@@ -103,13 +103,17 @@ test.each([
   ["appends twice", "only-writes-are-committed", 3],
   ["calls a timeout a rejection", "only-writes-are-committed", 3],
 ])("a quorum that %s violates %s", async (mutant, rule, nodes) => {
-  const { difference } = await check(mutant)
+  const {
+    violations: [difference],
+  } = await check(mutant)
   expect(difference).toMatchObject({ rule, run: { nodes } })
   expect(difference?.run.events.length).toBeLessThanOrEqual(8)
 })
 
 test("without leaders, each node of the majority gets the write twice before it counts as unavailable", async () => {
-  const { difference } = await check("needs all nodes", { leaders: undefined })
+  const {
+    violations: [difference],
+  } = await check("needs all nodes", { leaders: undefined })
   expect(difference?.rule).toBe("majority-acknowledges-writes")
   expect(difference?.timeline.filter(({ event }) => event.startsWith("write"))).toHaveLength(4)
 })
@@ -152,7 +156,7 @@ test.each([
   ["acknowledged", false, "acknowledged-writes-survive"],
   ["rejected", true, "only-writes-are-committed"],
 ] as const)("a moving leader that says %s (commits: %s) violates %s", async (result, commits, rule) => {
-  expect((await checkMovingLeader(result, "rejected", commits)).difference?.rule).toBe(rule)
+  expect((await checkMovingLeader(result, "rejected", commits)).violations[0]?.rule).toBe(rule)
 })
 
 test("an invalid result names the node that was asked", async () => {
@@ -171,7 +175,7 @@ test("nodes that commit different timed-out writes disagree", async () => {
       committed: (node) => written.get(node) ?? [],
     }
   }
-  expect((await testImplementation({ subject: "quorum", start })).difference?.rule).toBe("committed-logs-agree")
+  expect((await testImplementation({ subject: "quorum", start })).violations[0]?.rule).toBe("committed-logs-agree")
 })
 
 test.each([true, false])("a slow election gets further settles, with leaders: %s", async (hasLeaders) => {
@@ -187,12 +191,14 @@ test.each([true, false])("a slow election gets further settles, with leaders: %s
     return testImplementation({ subject: "quorum", start }, { runs: 2 })
   }
   expect((await checkWith(15)).text).toMatch(/^✓.*Let settle wait longer/s)
-  expect((await checkWith(500)).text).toMatch(/^✗ majority.*20 further calls of settle did not help/s)
+  expect((await checkWith(500)).text).toMatch(/^✗ violated: majority.*20 further calls of settle did not help/s)
 })
 
 test("a node's failure is a violation, an error of the adapter is none, and both are shrunk and saved", async () => {
   const checkWith = (error: Error) => check("", { restart: () => Promise.reject(error) })
-  const { difference } = await checkWith(new NodeFailure("bad checksum"))
+  const {
+    violations: [difference],
+  } = await checkWith(new NodeFailure("bad checksum"))
   expect(difference).toMatchObject({ rule: "no-node-fails", run: { events: { length: 2 } }, timeline: { length: 3 } })
   await expect(checkWith(new Error("no port"))).rejects.toThrow(
     /until then: crash [^;]*; restart [^;]*\nThe run is in /,

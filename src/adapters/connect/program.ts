@@ -7,6 +7,8 @@ import { setTimeout as sleep } from "node:timers/promises"
 import * as z from "zod"
 import { invariant } from "../../support/errors.ts"
 import { describeFileError } from "../../support/file.ts"
+import { findSecretsInWords } from "../../support/secrets/find.ts"
+import { createForeignMask } from "../../support/secrets/known.ts"
 import { formatNumber, isMap, truncateLine } from "../../support/text.ts"
 import { type ProcessGroup, startGroup } from "../../wire/process-group.ts"
 import { AdapterTimeout, explainInvalid, NodeFailure, ProtocolError, TooLarge } from "../protocol/connection.ts"
@@ -71,11 +73,13 @@ export class AdapterProgram {
   /** `seconds` is the timeout of a request. */
   constructor(command: readonly string[], onLog: (line: string) => void, seconds = Number.POSITIVE_INFINITY) {
     this.#seconds = seconds
+    const mask = createForeignMask(findSecretsInWords(command).flat())
     this.#group = startGroup(command, {
       env: process.env,
       lineLengthMax,
       onOut: (line) => this.#receive(line.trim()),
-      onErr: (line) => {
+      onErr: (printed) => {
+        const line = mask(printed)
         onLog(line)
         this.#crashReader.read(truncateLine(line, readLineLengthMax))
         this.stderr.push(truncateLine(line, shownLineLengthMax))

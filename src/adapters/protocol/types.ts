@@ -1,3 +1,5 @@
+import type { Finding, Report } from "../../report/report.ts"
+
 export type Awaitable<T> = T | Promise<T>
 
 /** `rejected`: the value will never be committed. `unknown`: it may be, as after a timeout. */
@@ -145,7 +147,8 @@ export interface ComparisonRow {
   readonly model: string
 }
 
-export interface ImplementationDifference<Run = ImplementationRun, Row = ComparisonRow> {
+/** A violated rule. Its `property` is the name of that rule. */
+export interface ImplementationDifference<Run = ImplementationRun, Row = ComparisonRow> extends Finding {
   readonly rule: string
   readonly explanation: string
   /** How this run violates the rule. */
@@ -171,11 +174,9 @@ export interface KnownFailure {
   readonly cutShort: number
 }
 
-export interface ImplementationReport<
-  Run extends { readonly subject: string } = ImplementationRun,
-  Row = ComparisonRow,
-> {
-  readonly verdict: "passed" | "violated" | "undecided"
+/** A check ends with its first violation. The known failures that its runs have hit are `tolerated`. */
+export interface ImplementationReport<Run extends { readonly subject: string } = ImplementationRun, Row = ComparisonRow>
+  extends Report<ImplementationDifference<Run, Row>> {
   readonly subject: Run["subject"]
   readonly nodes: readonly number[]
   readonly seed: number
@@ -201,8 +202,6 @@ export interface ImplementationReport<
   /** With the option `known`: each file, and the number of runs that any of them has cut short. */
   readonly known?: readonly KnownFailure[]
   readonly cutShort?: number
-  readonly notes: readonly string[]
-  readonly difference?: ImplementationDifference<Run, Row>
   /** The report for people. */
   readonly text: string
 }

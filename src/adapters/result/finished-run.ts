@@ -1,7 +1,12 @@
 import { AdapterError } from "../protocol/connection.ts"
 import type { NodeEvent, NodeRun, NodeTimelineRow } from "../protocol/node-types.ts"
-import { RuleViolation } from "../protocol/rules.ts"
-import type { ComparisonRow, ImplementationReport, ImplementationRun } from "../protocol/types.ts"
+import { adapterRules, RuleViolation } from "../protocol/rules.ts"
+import type {
+  ComparisonRow,
+  ImplementationDifference,
+  ImplementationReport,
+  ImplementationRun,
+} from "../protocol/types.ts"
 
 /** A run whose events are chosen while it runs. It ends with a recovery. */
 export interface RandomNodeRun extends NodeRun {
@@ -14,6 +19,7 @@ export type AdapterRun = ImplementationRun | NodeRun
 export type AdapterEvents = readonly AdapterRun["events"][number][]
 export type AdapterRow = ComparisonRow | NodeTimelineRow
 export type AdapterReport = ImplementationReport<AdapterRun, AdapterRow>
+export type AdapterFinding = ImplementationDifference<AdapterRun, AdapterRow>
 
 export interface AdapterRunLimits {
   readonly timeout: number
@@ -71,6 +77,27 @@ export interface FinishedAdapterRun {
   readonly excusedEvents?: readonly number[]
   /** After the failure of a node in a random run: the same run, but it goes on past that event. */
   readonly detour?: RandomNodeRun | undefined
+}
+
+/** The violation with which a run ends. `file` has the run, if it is saved. */
+export function toFinding(
+  finished: FinishedAdapterRun,
+  { rule, message }: RuleViolation,
+  file?: string,
+): AdapterFinding {
+  const { run } = finished
+  return {
+    property: rule,
+    says: message || adapterRules[rule],
+    cause: { kind: "within-guarantee" },
+    ...(file !== undefined && { accept: `--known ${file}`, file }),
+    rule,
+    explanation: adapterRules[rule],
+    ...(message !== "" && { detail: message }),
+    run,
+    shrunkFrom: run.events.length,
+    timeline: finished.buildTimeline(),
+  }
 }
 
 export async function catchFailure(work: () => Promise<void>): Promise<FinishedAdapterRun["failure"]> {

@@ -9,7 +9,7 @@ import { listUnmodelledSubjects } from "../../commands/bugs/subjects.ts"
 import { findUsualCauses } from "../../commands/bugs/usual-causes.ts"
 import { stemWords } from "../../commands/bugs/words.ts"
 import { describeUnknownId, findEntry } from "../../formats/spec/bugs.ts"
-import { affects, type CatalogueBug, type ProductRelease } from "../../formats/spec/release-bugs.ts"
+import { affects, type CatalogueBug, type ProductRelease, productNames } from "../../formats/spec/release-bugs.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { findNearest } from "../../support/nearest.ts"
 import { formatCount, formatList, truncateLine, wrapText } from "../../support/text.ts"
@@ -19,7 +19,7 @@ import { UsageErrorWithHints } from "../usage-hints.ts"
 import { formatIncident, incidentToJson } from "./incidents.ts"
 import { formatNearest, nearestToJson } from "./nearest.ts"
 import type { BugsReport } from "./release.ts"
-import { products, releaseName } from "./release-options.ts"
+import { releaseName } from "./release-options.ts"
 
 const shownMax = 6
 
@@ -100,7 +100,8 @@ const isIn = (bug: CatalogueBug, release: ProductRelease): boolean | null =>
 
 function describeVerdict(bug: CatalogueBug, release: ProductRelease): string {
   const product = productOf(bug)
-  if (product !== release.product) return `This is a ${products[product]} bug; check your release with --${product}.`
+  if (product !== release.product)
+    return `This is a ${productNames[product]} bug; check your release with --${product}.`
   const has = isIn(bug, release)
   if (has === null) return `${releaseName(release)} may have it.`
   return `${releaseName(release)} ${has ? "has" : "does not have"} it.`

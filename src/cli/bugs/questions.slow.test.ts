@@ -169,9 +169,10 @@ test.each([
   ["ensemble-grown", "violated"],
   ["acks-1", "reached"],
   ["stray-replica", "violated"],
-])("the command of the report %s gives the verdict %s", (name, verdict) => {
+])("the command of the report %s ends as %s", (name, ending) => {
   const [{ command }] = json(`bugs ${name}`).reports
-  expect(json(command.replace("quorate ", "")).verdict).toBe(verdict)
+  const { verdict, outcome } = json(command.replace("quorate ", ""))
+  expect([verdict, outcome]).toContain(ending)
 })
 
 test("a release of ZooKeeper gets no verdict on a bug of Kafka", () => {

@@ -1,5 +1,5 @@
 import { listProfileNames } from "../../formats/spec/profiles.ts"
-import { modesIn, type ProductRelease, type ReleaseMode } from "../../formats/spec/release-bugs.ts"
+import { modesIn, type ProductRelease, productNames, type ReleaseMode } from "../../formats/spec/release-bugs.ts"
 import { parseReleaseName } from "../../formats/spec/release-names.ts"
 import { compareVersions, releaseLineOf } from "../../formats/spec/versions.ts"
 import { QuorateError } from "../../support/errors.ts"
@@ -18,15 +18,13 @@ interface Values {
   readonly mode?: string | undefined
 }
 
-export const products = { kafka: "Kafka", zookeeper: "ZooKeeper" } as const
-
 export const releaseName = ({ product, version, mode }: ProductRelease): string =>
-  `${products[product]} ${version}${mode === undefined ? "" : ` with ${modeNames[mode]}`}`
+  `${productNames[product]} ${version}${mode === undefined ? "" : ` with ${modeNames[mode]}`}`
 
 /** A bug id such as KAFKA-7128 is no release, and neither is an error message that begins with one. */
 function isRelease(text: string): boolean {
   const { product = "kafka", version = "" } = parseReleaseName(text) ?? {}
-  return Object.hasOwn(products, product) && version.includes(".") && !/\d \w+ \w/.test(text)
+  return Object.hasOwn(productNames, product) && version.includes(".") && !/\d \w+ \w/.test(text)
 }
 
 function refuse(message: string): never {
@@ -75,7 +73,7 @@ function parseVersion(text: string, product: ProductRelease["product"], root: st
   const { version = "", product: named = product } = parseReleaseName(text) ?? {}
   if (!version.includes(".") || named !== product)
     refuse(
-      `--${product}: expected a release such as 3.9.1, found ${text}. ${products[product]} logs its version at start-up`,
+      `--${product}: expected a release such as 3.9.1, found ${text}. ${productNames[product]} logs its version at start-up`,
     )
   const lines = listProfileNames(root).flatMap((name) =>
     name.startsWith(product) ? releaseLineOf(name.slice(product.length + 1)) : [],
@@ -84,6 +82,8 @@ function parseVersion(text: string, product: ProductRelease["product"], root: st
   const last = lines.at(-1) ?? "0.0"
   const end = lastLines.find((one) => product === "kafka" && one.split(".")[0] === version.split(".")[0]) ?? last
   if (compareVersions(version, first) < 0 || compareVersions(releaseLineOf(version), end) > 0)
-    refuse(`--${product}: expected a release of Apache ${products[product]} from ${first} to ${last}, found ${text}`)
+    refuse(
+      `--${product}: expected a release of Apache ${productNames[product]} from ${first} to ${last}, found ${text}`,
+    )
   return version.split(".").length === 2 ? `${version}.0` : version
 }

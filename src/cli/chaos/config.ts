@@ -6,7 +6,9 @@ import {
   type RecordFileEntry,
 } from "../../commands/chaos/options/records/file.ts"
 import type { RecordSet } from "../../commands/chaos/options/records/topics.ts"
-import { createSecretMask, findSecretsInText, maskError } from "../../commands/chaos/options/secrets.ts"
+import { optionsMigrations } from "../../formats/migrations/chaos.ts"
+import { findKind } from "../../formats/stored/file-kind.ts"
+import { openStored } from "../../formats/stored/open.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { readText } from "../../support/file.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
@@ -32,10 +34,12 @@ export class ChaosConfigFile {
 
   constructor(document: SpecDocument) {
     this.#document = document
+    if (findKind(document.data) === "chaos")
+      throw this.errorAt([], "expected options, found a saved failure. Pass it with --replay")
+    this.#document = openStored(document, "chaos-options", optionsMigrations)
     const { data } = this.#document
     if (!isMap(data)) throw this.#unexpected([], "options such as input: orders")
-    if (this.has("format")) throw this.errorAt([], "expected options, found a saved failure. Pass it with --replay")
-    const unknown = Object.keys(data).find((key) => !keys.includes(key))
+    const unknown = Object.keys(data).find((key) => key !== "format" && !keys.includes(key))
     if (unknown !== undefined)
       throw this.errorAt([unknown], `expected a known option${formatSuggestion(toFlagName(unknown), keys)}`)
     const flags = Object.entries(chaosFlags).filter(([flag]) => flag !== "records" && this.has(flag))
@@ -136,15 +140,8 @@ export class ChaosConfigFile {
   }
 }
 
-/** Reads the file for `work`, and masks the secrets in an error that quotes it. */
-export function withConfigFile<T>(file: string, work: (config: ChaosConfigFile) => T): T {
-  const text = readText(file, fileBytesMax)
-  try {
-    return work(new ChaosConfigFile(parseConfig(text, file)))
-  } catch (error) {
-    throw maskError(error, createSecretMask(findSecretsInText(text)))
-  }
-}
+export const readConfigFile = (file: string): ChaosConfigFile =>
+  new ChaosConfigFile(parseConfig(readText(file, fileBytesMax), file))
 
 function parseConfig(text: string, file: string): SpecDocument {
   try {

@@ -28,6 +28,7 @@ export const chaosFlags = {
   ignore: texts,
   "allow-overcount": toggle,
   property: texts,
+  "skip-property": texts,
   fault: texts,
   "skip-fault": texts,
   "keep-going": toggle,
@@ -56,9 +57,6 @@ export const chaosFlags = {
   revoked: text,
   overlap: text,
   ...clusterFlags,
-  // Aliases of --property and --timeout.
-  promise: texts,
-  patience: text,
 }
 
 export const parseChaosArguments = (args: readonly string[]) => parse("chaos", args, { ...chaosFlags, config: texts })
@@ -70,5 +68,5 @@ export const toFlagName = (option: string): string =>
   option
     .replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
     .replace(/(fault|topic|input|output)s$/, "$1")
-    .replace(/^properties$/, "property")
+    .replace(/properties$/, "property")
     .replace(/^plan$/, "replay")

@@ -1,5 +1,4 @@
 import { applicationProperties } from "../../commands/chaos/catalogue.ts"
-import { faultLabel } from "../../commands/chaos/faults/names.ts"
 import { kafkaFaults } from "../../commands/chaos/faults/table.ts"
 import { lockProperties } from "../../commands/chaos/locks/catalogue.ts"
 import { lockFaults } from "../../commands/chaos/locks/run/faults.ts"
@@ -7,8 +6,9 @@ import { lockFaults } from "../../commands/chaos/locks/run/faults.ts"
 const rows = (entries: readonly (readonly [string, { readonly description: string }])[]): string =>
   entries.map(([name, { description }]) => `  ${name.padEnd(24)}  ${description}`).join("\n")
 
-const properties = Object.entries(applicationProperties)
-const faults = Object.entries(kafkaFaults).map(([kind, about]) => [faultLabel(kind), about] as const)
+const propertyRows = (when: string): string =>
+  rows(Object.entries(applicationProperties).filter(([, { enabled }]) => enabled === when))
+const faults = Object.entries(kafkaFaults)
 
 export const chaosHelp = `quorate chaos [OPTIONS] -- COMMAND…
 quorate chaos --config FILE [OPTIONS]
@@ -45,12 +45,14 @@ Expected output
   --dead-letter TOPIC,…     its dead-letter topics, unless they are named *.DLT, *-dlq or dead-*
   --results CMD             a shell command that prints what the service has stored, one row per line
   --processed REGEX         count a matching log line, or its first group, as an output
-  --expect MODE             any-output (default) or each-output: where each input must arrive.
+  --expect MODE             where each input must arrive (default: in each output that got every input without faults).
+                            any-output: in one output. each-output: in all of them.
                             baseline: the same outputs as without faults, for filters, joins and aggregates
   --id-field FIELD          where an output names its input: key, order.id, "header NAME", "column 2" or "word 3"
   --ignore FIELD,…          do not compare these fields with the baseline
   --allow-overcount         let a number exceed the baseline after a redelivery
-  --property NAME,…         also check these properties (alias: --promise)
+  --property NAME,…         also check these properties
+  --skip-property NAME,…    do not check these properties
 
 Faults and runs
   --fault NAME,…            inject only these faults. To add one to the default faults, write default,NAME
@@ -62,7 +64,7 @@ Faults and runs
   --parallel N              concurrent runs (default: as the load allows). Use 1 if the instances share a database
   --slow TIME               how long a slow record takes (default 3s, and one request takes 35s)
   --outage TIME             how long an outage lasts (default 3s, and 35s in one run)
-  --timeout TIME            how long to wait for progress after the last fault (default 30s; alias: --patience)
+  --timeout TIME            how long to wait for progress after the last fault (default 30s)
   --loss-timeout TIME       how long after its commit an input may still get its output (default: 5s to 30s)
   --delivery-timeout TIME   how long a producer may keep retrying a write (default 5m)
 
@@ -79,9 +81,11 @@ Real servers (docs/guides/real-servers.md)
   --markdown FILE           write a confirmed failure as a report for a bug tracker
 
 Default properties
-${rows(properties.filter(([, { isDefault }]) => isDefault))}
+${propertyRows("always")}
+Also checked if the run without faults shows that the application keeps them, or with --property
+${propertyRows("by evidence")}
 Only with --property. A pass names those that its runs would have violated, except same-as-baseline
-${rows(properties.filter(([, { isDefault }]) => !isDefault))}
+${propertyRows("on request")}
 
 Default faults
 ${rows(faults.filter(([, { family }]) => family !== "on request"))}

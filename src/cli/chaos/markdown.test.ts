@@ -4,12 +4,12 @@ import { formatBugReport } from "./markdown.ts"
 test("a bug report has the facts, and the application's text stays in code blocks", () => {
   const markup = "```\n# @team <img>"
   const failure = {
-    promise: "at-least-once",
+    property: "at-least-once",
     says: markup,
     excerpt: ["````"],
     repeats: 1,
     reruns: 2,
-    timeline: { entries: [{ kind: "fault", at: 1.5, until: 3, says: "instance 1 is paused" }] },
+    chart: { entries: [{ kind: "fault", at: 1.5, until: 3, says: "instance 1 is paused" }] },
     confirmation: {
       clients: ["sarama 1.60.1"],
       requests: [{ at: 1, source: "broker 1", line: markup }],

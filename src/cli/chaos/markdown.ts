@@ -42,7 +42,7 @@ function formatFailure(
   confirmation: RealConfirmation,
   servers: RealServers,
 ): readonly string[] {
-  const { promise: property, says, timeline, excerpt = [], replay, savedText } = failure
+  const { property, says, chart, excerpt = [], replay, savedText } = failure
   return [
     `# \`${property}\` is violated on ${servers.release}`,
     `Expected: ${descriptionOf(property)}. Observed:`,
@@ -60,7 +60,7 @@ function formatFailure(
       "properties",
     ),
     "## Faults and timeline",
-    codeBlock(timeline?.entries.map(describeEntry) ?? []),
+    codeBlock(chart?.entries.map(describeEntry) ?? []),
     "## Requests around the faults, and at the end",
     codeBlock(confirmation.requests.map(({ at, source, line }) => withTime(at, `${source} | ${line}`))),
     ...(excerpt.length > 0 ? ["## From the application's log", codeBlock(excerpt)] : []),

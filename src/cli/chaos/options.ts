@@ -1,6 +1,5 @@
 import { existsSync } from "node:fs"
 import { propertyNames } from "../../commands/chaos/catalogue.ts"
-import { faultLabel } from "../../commands/chaos/faults/names.ts"
 import { faultNames } from "../../commands/chaos/faults/table.ts"
 import { lockFaultNames } from "../../commands/chaos/locks/run/faults.ts"
 import { type NoteCallback, readRecords } from "../../commands/chaos/options/records/file.ts"
@@ -15,17 +14,19 @@ import type { ChaosValues } from "./flags.ts"
 
 /** The library's options for the flags that are set, except for the records. */
 export function parseOptions(values: ChaosValues, isForLocks = false, note?: NoteCallback): UncheckedChaosOptions {
-  const { topics, set, ...cluster } = parseClusterOptions(values, note)
+  const { port, brokers, kafka, topics = {}, set, combinedNodes } = parseClusterOptions(values, note).options
+  if (combinedNodes !== undefined)
+    note?.("chaos runs three controllers in processes of their own, whatever the files have.")
   const among = <Name extends string>(
-    flag: "property" | "promise" | "fault" | "skip-fault",
+    flag: "property" | "skip-property" | "fault" | "skip-fault",
     valid: readonly Name[],
-  ): readonly Name[] =>
-    (parseNames(values[flag]) ?? []).flatMap((name) => parseOneOf(flag, faultLabel(name), valid) ?? [])
-  const faults = isForLocks ? lockFaultNames : faultNames.map(faultLabel)
-  const olderTimeout = parseDuration("patience", values.patience)
+  ): readonly Name[] => (parseNames(values[flag]) ?? []).flatMap((name) => parseOneOf(flag, name, valid) ?? [])
+  const faults = isForLocks ? lockFaultNames : faultNames
   const options: UncheckedChaosOptions = {
-    ...cluster,
-    topics: values.topic && topics,
+    port,
+    brokers,
+    kafka,
+    topics: Object.keys(topics).length > 0 ? topics : undefined,
     set: (values.set ?? values["set-file"]) && set,
     input: parseNames(values.input),
     output: parseNames(values.output),
@@ -43,10 +44,8 @@ export function parseOptions(values: ChaosValues, isForLocks = false, note?: Not
     idField: values["id-field"],
     ignore: parseNames(values.ignore),
     allowOvercount: values["allow-overcount"],
-    properties: (values.property ?? values.promise) && [
-      ...among("property", propertyNames),
-      ...among("promise", propertyNames),
-    ],
+    properties: values.property && among("property", propertyNames),
+    skipProperties: values["skip-property"] && among("skip-property", propertyNames),
     faults: values.fault && among("fault", ["default", ...faults]),
     skipFaults: values["skip-fault"] && among("skip-fault", faults),
     keepGoing: values["keep-going"],
@@ -56,7 +55,7 @@ export function parseOptions(values: ChaosValues, isForLocks = false, note?: Not
     parallel: parseWholeNumber("parallel", values.parallel, 1, 64),
     slow: parseDuration("slow", values.slow),
     outage: parseDuration("outage", values.outage),
-    timeout: parseDuration("timeout", values.timeout) ?? olderTimeout,
+    timeout: parseDuration("timeout", values.timeout),
     lossTimeout: parseDuration("loss-timeout", values["loss-timeout"]),
     deliveryTimeout: parseDuration("delivery-timeout", values["delivery-timeout"]),
     ready: values.ready,

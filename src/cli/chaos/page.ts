@@ -1,16 +1,17 @@
 import type { FailureOf, ReportOf } from "../../commands/chaos/core/finished-run.ts"
-import { faultLabel } from "../../commands/chaos/faults/names.ts"
 import {
-  describeChaosReport,
+  describeAllowance,
   describeEffort,
   describeOptionalProperties,
   describeRepeats,
   describeScope,
   descriptionOf,
+  summarizeChaosReport,
   unfiredTitle,
 } from "../../commands/chaos/report-text.ts"
 import type { RunEvidence } from "../../commands/chaos/types.ts"
 import type { ChaosPage, ChaosPageRun, CoverageTable } from "../../page/chaos/data.ts"
+import { markOf } from "../../report/decide.ts"
 import { groupBy } from "../../support/collections.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
 import { formatNumber } from "../../support/text.ts"
@@ -23,18 +24,17 @@ import { layOutTimeline } from "./page-rows.ts"
  * order.
  */
 export function buildChaosPage(report: ReportOf, source: string, replayCommands: readonly string[]): ChaosPage {
-  const { failure, otherFailures = [], doubts } = report
-  const { verdict, says } = describeChaosReport(report)
-  // `failure` is the one that does the worst harm.
-  const failures = failure ? [failure, ...otherFailures] : []
+  const { verdict, violations: failures, doubts } = report
+  const [failure] = failures
+  const says = summarizeChaosReport(report)
   return {
     kind: "chaos",
     title: `${report.verdict} · Quorate`,
-    verdict,
+    verdict: `${markOf(verdict)} ${verdict}`,
     isBroken: report.verdict === "violated",
     says: escapeControlCharacters(says),
     notes: [
-      ...doubts.filter((reason) => reason !== says).map((reason) => `Also: ${reason}`),
+      ...doubts.filter((doubt) => doubt.says !== says).map((doubt) => `Also: ${doubt.says}`),
       ...describeOptionalProperties(report),
       ...describeScope(report),
       describeEffort(report),
@@ -50,33 +50,34 @@ export function buildChaosPage(report: ReportOf, source: string, replayCommands:
 }
 
 function describeFailedRun(failure: FailureOf, replayCommand: string | undefined): ChaosPageRun {
-  const { promise: property, says, story, cure, plan, shrunkFrom, timeline } = failure
-  const faults = plan.map(({ kind }) => faultLabel(kind)).join(", ") || "none"
+  const { property, says, timeline, fix, plan, shrunkFrom, chart } = failure
+  const faults = plan.map(({ kind }) => kind).join(", ") || "none"
   const shrunk = shrunkFrom > plan.length ? `, shrunk from ${shrunkFrom}` : ""
   return {
     title: escapeControlCharacters(`${property}${plan.length > 0 ? ` after ${faults}` : ""}: ${says}`),
-    story: story.map(escapeControlCharacters),
+    story: timeline.map(escapeControlCharacters),
     facts: [
-      { name: "The usual fix", says: cure },
+      { name: "The usual fix", says: fix },
+      { name: "Note", says: describeAllowance(failure).join(" ") || undefined },
       { name: "Faults", says: `${faults}${shrunk}. ${describeRepeats(failure)}` },
       { name: "Run again", says: replayCommand, isCode: true },
       ...logFacts(failure),
     ],
-    timeline: timeline && layOutTimeline(timeline, says),
+    timeline: chart && layOutTimeline(chart, says),
   }
 }
 
 function describeUndecidedRuns(report: ReportOf, replayCommands: readonly string[]): readonly ChaosPageRun[] {
   const facts = [{ name: "Run again", says: replayCommands.join("\n") || undefined, isCode: true }, ...logFacts(report)]
-  const timeline = report.timeline && layOutTimeline(report.timeline)
+  const timeline = report.chart && layOutTimeline(report.chart)
   return timeline || facts.some(({ says }) => says) ? [{ title: "The undecided run", story: [], facts, timeline }] : []
 }
 
-/** A timeline has the lines of the excerpt already. */
-const logFacts = ({ logs, excerpt, timeline }: RunEvidence): ChaosPageRun["facts"] => [
+/** A chart has the lines of the excerpt already. */
+const logFacts = ({ logs, excerpt, chart }: RunEvidence): ChaosPageRun["facts"] => [
   {
     name: "Relevant log lines",
-    says: timeline ? undefined : excerpt?.map(escapeControlCharacters).join("\n"),
+    says: chart ? undefined : excerpt?.map(escapeControlCharacters).join("\n"),
     isCode: true,
   },
   { name: "Full log", says: logs, isCode: true },
@@ -84,7 +85,7 @@ const logFacts = ({ logs, excerpt, timeline }: RunEvidence): ChaosPageRun["facts
 
 function propertyTally({ checks }: ReportOf, failures: readonly FailureOf[]): CoverageTable {
   const rows = Object.entries(checks).map(([name, count = 0]) => ({
-    name: failures.some(({ promise }) => promise === name) ? `✗ ${name}` : name,
+    name: failures.some(({ property }) => property === name) ? `✗ ${name}` : name,
     count: formatNumber(count),
     says: descriptionOf(name),
     warning: count > 0 ? undefined : "Nothing to check",
@@ -106,9 +107,9 @@ function faultTally(report: ReportOf): CoverageTable {
   const { fired, unfired = {} } = report
   const injected = Object.keys(fired)
     .filter((kind) => fired[kind])
-    .map((kind) => ({ name: faultLabel(kind), count: formatNumber(fired[kind] ?? 0), says: descriptionOf(kind) }))
+    .map((kind) => ({ name: kind, count: formatNumber(fired[kind] ?? 0), says: descriptionOf(kind) }))
   const others = [...groupBy(Object.entries(unfired), ([, cause]) => cause)].map(([cause, kinds]) => ({
-    name: kinds.map(([kind]) => faultLabel(kind)).join(", "),
+    name: kinds.map(([kind]) => kind).join(", "),
     count: "0",
     warning: `${unfiredTitle(report)}: ${cause}`,
   }))

@@ -3,6 +3,7 @@ import { readSaved, type UncheckedChaosOptions, unsavedOptions } from "../../com
 import { omitUndefined } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { flagError } from "../../support/option-error.ts"
+import { findSecretsInWords } from "../../support/secrets/find.ts"
 import { formatList } from "../../support/text.ts"
 import { type ChaosValues, toFlagName } from "./flags.ts"
 
@@ -51,8 +52,10 @@ export function replayArguments(
   flags: ChaosValues,
   saved: string | undefined,
 ): readonly string[] {
+  const hasSecretSetting = flags.set?.some((one) => findSecretsInWords(["--set", one]).flat().length > 0) ?? false
+  const isUnsaved = (flag: string): boolean => unsavedFlags.includes(flag) || (flag === "set" && hasSecretSetting)
   const values = saved
-    ? { replay: saved, ...filterFlags(flags, (flag) => unsavedFlags.includes(flag)) }
+    ? { replay: saved, ...filterFlags(flags, isUnsaved) }
     : filterFlags(flags, (flag) => !reportFlags.includes(flag))
   const options = Object.entries(values).flatMap(([flag, given]) =>
     [given].flat().flatMap((value) => {

@@ -1,6 +1,7 @@
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
+import { chaosReportOf } from "../../../test/helpers/chaos/reports.ts"
 import { temporaryFile } from "../../../test/helpers/temporary-file.ts"
 import { serializeFailure } from "../../commands/chaos/options/saved.ts"
 import { formatChaosReport } from "../../commands/chaos/report-text.ts"
@@ -11,7 +12,7 @@ import { parseChaosRequest } from "./request.ts"
 
 const optionsOf = (...flags: string[]) => parseOptions(parseChaosArguments(flags).values)
 const config = (text: string) => temporaryFile("chaos.yaml", text)
-const plan = [{ kind: "lose-answer", at: "Produce", count: 1 }] as const
+const plan = [{ kind: "lose-response", at: "Produce", count: 1 }] as const
 
 function request(...args: string[]) {
   const notes: string[] = []
@@ -21,9 +22,8 @@ function request(...args: string[]) {
 
 test.each([
   "--property=order,exactly-once --timeout=5s --fault=lose-response",
-  "--promise=order,exactly-once --patience=5s --fault=lose-answer",
-  "--property=order --promise=exactly-once --timeout=5s --patience=9s --fault=lose-answer",
-])("flags and their aliases set the same options: %s", (flags) => {
+  "--property=order --property=exactly-once --timeout=5s --fault=lose-response",
+])("a list and repeated flags set the same options: %s", (flags) => {
   expect(optionsOf(...flags.split(" "))).toEqual({
     properties: ["order", "exactly-once"],
     timeout: 5,
@@ -31,7 +31,7 @@ test.each([
   })
 })
 
-test.each(["--property", "--promise", "--timeout", "--patience"])("an error names %s as it was typed", (flag) => {
+test.each(["--property", "--skip-property", "--timeout"])("an error names %s as it was typed", (flag) => {
   expect(() => optionsOf(flag, "wrong")).toThrow(`${flag}: expected`)
 })
 
@@ -39,18 +39,9 @@ test("the error for an unknown fault lists the valid ones once", () => {
   expect(() => optionsOf("--fault", "earthquake")).toThrow(/expected one of default, kill, .*, found earthquake$/)
 })
 
-test("help and text reports show faults by their labels", () => {
-  const fired = { "lose-answer": 2, "delay-answer": 0 }
-  const lines = formatChaosReport({
-    verdict: "passed",
-    doubts: [],
-    checks: {},
-    unfired: { "delay-answer": "why" },
-    fired,
-    runs: 2,
-    seed: 1,
-    seconds: 1,
-  })
+test("help and text reports name the faults", () => {
+  const fired = { "lose-response": 2, "delay-response": 0 }
+  const lines = formatChaosReport(chaosReportOf([], { unfired: { "delay-response": "why" }, fired }))
   expect(lines.slice(-3)).toEqual([
     "  Faults injected: lose-response 2",
     "  Never injected: delay-response (why)",
@@ -135,26 +126,32 @@ test.each([
 test("a saved failure keeps the keys of its format, and flags override them on replay", () => {
   const text = serializeFailure(optionsOf("--input=a", "--property=order", "--timeout=5s", "--port=9092", "--seed=3"), {
     plan,
-    story: ["a"],
+    timeline: ["a"],
   })
   const same = { input: ["a"], plan }
   const replay = (saved: string, ...flags: string[]) =>
     request("--replay", temporaryFile("saved.json", saved), ...flags, "--", "app").options
   expect(JSON.parse(text)).toEqual({
-    format: "quorate-chaos/1",
-    story: ["a"],
-    promises: ["order"],
-    patience: 5,
+    format: "quorate-chaos/2",
+    timeline: ["a"],
+    properties: ["order"],
+    timeout: 5,
     ...same,
   })
   expect(replay(text)).toEqual({ properties: ["order"], timeout: 5, ...same })
-  expect(replay(text, "--promise=exactly-once", "--patience=9s")).toEqual({
+  expect(replay(text, "--property=exactly-once", "--timeout=9s")).toEqual({
     properties: ["exactly-once"],
     timeout: 9,
     ...same,
   })
+  expect(replay(text, "--skip-property=order")).toEqual({
+    properties: [],
+    skipProperties: ["order"],
+    timeout: 5,
+    ...same,
+  })
   for (const key of ["command", "load", "results", "beforeRun", "env", "proxy"])
-    expect(() => replay(text.replace("patience", key))).toThrow("expected a known key")
+    expect(() => replay(text.replace("timeout", key))).toThrow("expected a known key")
 })
 
 test("the replay command restores what a saved failure leaves out", () => {
@@ -165,7 +162,7 @@ runs: 99
 proxy: localhost:5432
 records: [{key: null, valueBase64: AMgB, headersBase64: {h: /w==}}]`)
   const found = request("--config", file, "--results=-secret", "--env=A=secret", "--id-field=column 2")
-  const text = serializeFailure(found.options, { plan, story: ["localhost:5432 is down"] })
+  const text = serializeFailure(found.options, { plan, timeline: ["localhost:5432 is down"] })
   expect(text).not.toMatch(/secret|5432/)
   const saved = temporaryFile("saved.json", text)
   const again = request(...found.argumentsToReplay(saved).slice(1))
@@ -189,7 +186,7 @@ test("a failure on ZooKeeper is replayed with the options of its config file", (
     "--config",
     config("zookeeper: 5\nleading: job\ntimeout: 9s\nfault: silence\ncommand: app"),
   )
-  const failure = { plan: [{ kind: "lose-response", at: { api: "create", from: 2, count: 1 } }], story: [] }
+  const failure = { plan: [{ kind: "lose-response", at: { api: "create", from: 2, count: 1 } }], timeline: [] }
   const saved = temporaryFile("found.json", serializeFailure(options, failure))
   expect(request("--replay", saved, "--", "app").options).toEqual({
     zookeeper: 5,
@@ -216,6 +213,6 @@ test.each([
 
 test("a report explains why nothing-lost had nothing to check", () => {
   const checks = { "nothing-lost": 0, order: 0 }
-  const lines = formatChaosReport({ verdict: "passed", doubts: [], checks, fired: {}, runs: 2, seed: 1, seconds: 1 })
+  const lines = formatChaosReport(chaosReportOf([], { checks }))
   expect(lines).toContain("  Nothing to check for: nothing-lost (it is about reported acknowledgements), order")
 })

@@ -1,18 +1,12 @@
 import type { NoteCallback } from "../../commands/chaos/options/records/file.ts"
 import { assignToInputs } from "../../commands/chaos/options/records/topics.ts"
 import type { UncheckedChaosOptions } from "../../commands/chaos/options/saved.ts"
-import {
-  createSecretMask,
-  findSecrets,
-  findSecretsInText,
-  type SecretMask,
-} from "../../commands/chaos/options/secrets.ts"
 import { omitUndefined } from "../../support/collections.ts"
 import { formatCommandLine } from "../../support/command-line.ts"
 import { flagError, OptionError } from "../../support/option-error.ts"
 import { checkOutputFiles } from "../print/output-files.ts"
 import type { ChaosConfigFile } from "./config.ts"
-import { withConfigFile } from "./config.ts"
+import { readConfigFile } from "./config.ts"
 import { type ChaosValues, chaosFlags, toFlagName } from "./flags.ts"
 import { parseOptions, readRecordSet } from "./options.ts"
 import { readSavedOptions, replayArguments, withoutSearch } from "./replay.ts"
@@ -28,8 +22,6 @@ export interface ChaosRequest {
   readonly options: UncheckedChaosOptions
   /** The flags, with those of the config file. */
   readonly values: ChaosValues
-  /** Also knows the secrets in flags that have no effect, because a replay command repeats them. */
-  readonly mask: SecretMask
   argumentsToReplay(saved: string | undefined): readonly string[]
 }
 
@@ -37,8 +29,7 @@ export interface ChaosRequest {
 export function parseChaosRequest(words: readonly string[], flags: ChaosValues, note: NoteCallback): ChaosRequest {
   const [file, second] = flags.config ?? []
   if (second !== undefined) throw flagError("config", `expected one file, found also ${second}`)
-  if (file === undefined) return combineOptions(words, flags, note)
-  return withConfigFile(file, (config) => combineOptions(words, flags, note, config))
+  return combineOptions(words, flags, note, file === undefined ? undefined : readConfigFile(file))
 }
 
 function combineOptions(
@@ -57,7 +48,8 @@ function combineOptions(
     const command = config && words.length === 0 ? config.command() : words
     const values = { ...inFile, ...flags }
     const saved = readSavedOptions(values, note)
-    const given = mergeOptions(base, { ...saved, ...parseOptions(flags, isForLocks, note) })
+    const typed = parseOptions(flags, isForLocks, note)
+    const given = mergeOptions(base, { ...saved, ...typed, ...mergeProperties(saved, typed) })
     // The records are not read yet. The empty list only makes `chooseSystem` reject them together with `--zookeeper`.
     const system = chooseSystem({ ...given, ...((flags.records ?? config?.has("records")) && { records: [] }) })
     // The config file's records are used only if neither a flag nor the saved failure provides the input.
@@ -76,16 +68,18 @@ function combineOptions(
       shownCommand,
       options,
       values,
-      mask: createSecretMask([
-        ...findSecrets({ ...options, env: options.env ?? {}, application: command }),
-        ...Object.values(flags).flat().map(String).flatMap(findSecretsInText),
-      ]),
       argumentsToReplay: (failure) => replayArguments(words, flags, failure),
     }
   })
 }
 
-/** Maps are merged by name. If one side requests a fault and the other skips it, `top` decides. */
+const mergeProperties = (base: UncheckedChaosOptions, top: UncheckedChaosOptions): UncheckedChaosOptions =>
+  omitUndefined({
+    properties: top.properties ?? base.properties?.filter((name) => !top.skipProperties?.includes(name)),
+    skipProperties: top.skipProperties ?? base.skipProperties?.filter((name) => !top.properties?.includes(name)),
+  })
+
+/** Maps are merged by name. If one side requests a fault or a property and the other skips it, `top` decides. */
 function mergeOptions(base: UncheckedChaosOptions, top: UncheckedChaosOptions): UncheckedChaosOptions {
   const maps = (["env", "set", "topics"] as const).filter((name) => base[name])
   return omitUndefined({
@@ -93,6 +87,7 @@ function mergeOptions(base: UncheckedChaosOptions, top: UncheckedChaosOptions): 
     faults: base.faults?.filter((name) => name === "default" || !top.skipFaults?.includes(name)),
     skipFaults: base.skipFaults?.filter((name) => !top.faults?.includes(name)),
     ...top,
+    ...mergeProperties(base, top),
     ...Object.fromEntries(maps.map((name) => [name, { ...base[name], ...top[name] }])),
   })
 }

@@ -1,21 +1,20 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
+import { chaosReportOf } from "../../../test/helpers/chaos/reports.ts"
 import { temporaryFile } from "../../../test/helpers/temporary-file.ts"
 import { readSaved } from "../../commands/chaos/options/saved.ts"
-import type { ChaosReport, FaultKind, ShrunkFailure } from "../../commands/chaos/types.ts"
+import type { FaultKind, ShrunkFailure } from "../../commands/chaos/types.ts"
 import type { Io } from "../io.ts"
 import { parseChaosRequest } from "./request.ts"
 import { writeResults } from "./results.ts"
 
 const failureBy = (kind: FaultKind): ShrunkFailure => ({
-  ...{ promise: "at-least-once", says: `lost by ${kind}`, story: [], output: [] },
+  ...{ property: "at-least-once", says: `lost by ${kind}`, timeline: [], output: [] },
   ...{ plan: [{ kind, at: "record", count: 1 }], shrunkFrom: 1, reruns: 4, repeats: 4, foundAfter: 1 },
-  timeline: { seconds: 1, lanes: [], entries: [], log: [] },
+  cause: { kind: "within-guarantee" },
+  chart: { seconds: 1, lanes: [], entries: [], log: [] },
 })
-const report: ChaosReport = {
-  ...{ verdict: "violated", failure: failureBy("kill"), otherFailures: [failureBy("fail")] },
-  ...{ checks: { "at-least-once": 2 }, doubts: [], fired: {}, runs: 2, seed: 1, seconds: 1 },
-}
+const report = chaosReportOf([failureBy("kill"), failureBy("fail")], { checks: { "at-least-once": 2 } })
 
 test.each([false, true])("each failure is saved, and has a replay command and a test case (JSON: %s)", (json) => {
   const save = temporaryFile("found.json", "")
@@ -24,18 +23,20 @@ test.each([false, true])("each failure is saved, and has a replay command and a 
   const request = parseChaosRequest(["app"], { input: ["a"], env: ["B={brokers}"], save, junit, json }, expect.fail)
   const lines: string[] = []
   const io: Partial<Io> = { out: (line) => lines.push(line), program: "quorate", width: 120 }
-  expect(writeResults(report, request, io as Io)).toBe(true)
+  writeResults(report, request, io as Io)
   expect([save, second].map((file) => readSaved(file).plan?.[0]?.kind)).toEqual(["kill", "fail"])
   expect(lines.join()).toContain(`quorate chaos --replay ${second} --env 'B={brokers}' -- app`)
-  expect(lines.join()).not.toContain('"timeline"')
+  expect(lines.join()).not.toContain('"chart"')
   expect(readFileSync(junit, "utf8")).toMatch(/failures="2".*lost by kill.*lost by fail.*found-2/s)
 })
 
 test("an undecided plan is saved, and its replay gets the same faults", () => {
   const save = temporaryFile("found.json", "")
   const plan = [{ kind: "kill", at: "Produce", count: 2, quickRestart: true }] as const
-  const { failure: _failure, otherFailures: _others, ...rest } = report
-  const undecided: ChaosReport = { ...rest, verdict: "undecided", suspects: [{ reason: "a stall", plan }] }
+  const undecided = chaosReportOf([], {
+    doubts: [{ kind: "slow", says: "a stall" }],
+    suspects: [{ reason: "a stall", plan }],
+  })
   const lines: string[] = []
   const io: Partial<Io> = { out: (line) => lines.push(line), program: "quorate", width: 120 }
   writeResults(undecided, parseChaosRequest(["app"], { input: ["a"], save }, expect.fail), io as Io)
@@ -51,8 +52,8 @@ test("a bug report masks the secrets that were typed", () => {
   const failure = { ...failureBy("kill"), confirmation: { clients: [], requests: [] } }
   const servers = { release: "kafka-4.4.0", count: 1, settings: { "ssl.key.password": "made-up-3" } }
   const io: Partial<Io> = { out() {}, program: "quorate", width: 120 }
-  writeResults({ ...report, failure, servers }, request, io as Io)
+  writeResults(chaosReportOf([failure], { servers }), request, io as Io)
   const text = readFileSync(markdown, "utf8")
-  expect(text).toMatch(/DB_PASSWORD=\*{3}.* app --api-key/)
+  expect(text).toMatch(/DB_PASSWORD="\$DB_PASSWORD".* app --api-key "\$API_KEY"/)
   expect(text).not.toMatch(/made-up|xyz/)
 })

@@ -2,10 +2,12 @@ import { createHash } from "node:crypto"
 import type { FailureOf, ReportOf } from "../../commands/chaos/core/finished-run.ts"
 import { serializeFailure } from "../../commands/chaos/options/saved.ts"
 import { formatChaosReport } from "../../commands/chaos/report-text.ts"
-import { buildId } from "../../support/build-id.ts"
+import type { Judged } from "../../report/report.ts"
 import { formatCommandLine } from "../../support/command-line.ts"
+import { dropSecrets } from "../../support/secrets/drop.ts"
+import { maskSecrets } from "../../support/secrets/known.ts"
 import type { Io } from "../io.ts"
-import { formatJunitXml, type JunitCase } from "../print/junit.ts"
+import { writeJunit } from "../print/junit-report.ts"
 import { writeOutput } from "../print/output-files.ts"
 import { writePages } from "../print/page-file.ts"
 import { formatBugReport } from "./markdown.ts"
@@ -20,17 +22,14 @@ interface Replayable {
   readonly replay: string
 }
 
-type ReplayableFailure = FailureOf & Replayable
+type ReplayableFailure = Judged<FailureOf> & Replayable
 
-/**
- * Saves each failure and undecided plan, and prints or writes the report in each requested format. Returns whether all
- * files were written.
- */
-export function writeResults(report: ReportOf, request: ChaosRequest, io: Io): boolean {
+/** Saves each failure and undecided plan, and prints or writes the report in each requested format. */
+export function writeResults(report: ReportOf, request: ChaosRequest, io: Io): void {
   const { values, shownCommand: source, argumentsToReplay } = request
   const shouldSave = values.replay === undefined || values.save !== undefined
   const kept: Replayable[] = []
-  function keep(name: string, run: Pick<FailureOf, "plan" | "story">): Replayable {
+  function keep(name: string, run: Pick<FailureOf, "plan" | "timeline">): Replayable {
     const saved = shouldSave
       ? save(name, serializeFailure(request.options, run, report.profile), kept.length, request, io)
       : undefined
@@ -38,56 +37,55 @@ export function writeResults(report: ReportOf, request: ChaosRequest, io: Io): b
     kept.push(replayable)
     return replayable
   }
-  const failures = [report.failure ?? [], report.otherFailures ?? []].flat()
-  const findings = failures.map((failure) => ({ ...failure, ...keep(failure.promise, failure) }))
+  const findings = report.violations.map((failure) => ({ ...failure, ...keep(failure.property, failure) }))
   const suspects = (report.suspects ?? []).map((one) => ({
     ...one,
-    ...keep("undecided", { plan: one.plan, story: [one.reason] }),
+    ...keep("undecided", { plan: one.plan, timeline: [one.reason] }),
   }))
-  const isWritten =
-    values.junit === undefined ||
-    writeOutput(
-      values.junit,
-      formatJunitXml(source, report.seconds, [{ name: "chaos", cases: buildTestCases(report, findings) }]),
-      io,
-    )
+  const cases = Object.entries(report.checks).map(([name, checks = 0]) => ({
+    name,
+    checks,
+    ...(findings.length > 0 && { skipped: "another property was violated" }),
+    ...(checks === 0 && { skipped: "nothing to check" }),
+  }))
+  const describe = (failure: ReplayableFailure): readonly string[] => [
+    ...formatChaosReport({ ...report, violations: [failure] }),
+    `Run again: ${failure.replay}`,
+  ]
+  const replayable = { ...report, violations: findings, suspects }
+  writeJunit(
+    values.junit,
+    source,
+    [{ name: "chaos", report: { ...replayable, tolerated: [] }, seconds: report.seconds, cases, describe }],
+    io,
+  )
   const replays = kept.map(({ replay }) => replay)
   const again = [
     ...findings.map(({ replay }, index) => `Run ${findings.length > 1 ? `failure ${index + 1} ` : ""}again: ${replay}`),
     ...suspects.map(({ replay }) => `Run an undecided plan again: ${replay}`),
   ]
-  io.out(
-    values.json
-      ? formatJson({ ...report, suspects }, findings)
-      : [...formatChaosReport(report, io.width), ...again].join("\n"),
-  )
+  io.out(values.json ? formatJson(replayable) : [...formatChaosReport(report, io.width), ...again].join("\n"))
   writePages(values.html, [buildChaosPage(report, source, replays)], io)
-  return writeBugReport(report, findings, request, io) && isWritten && (!shouldSave || kept.every(({ saved }) => saved))
+  writeBugReport(report, findings, request, io)
 }
 
 function writeBugReport(
   { servers }: ReportOf,
   findings: readonly ReplayableFailure[],
-  { values, options, mask, argumentsToReplay }: ChaosRequest,
+  { values, options }: ChaosRequest,
   io: Io,
-): boolean {
-  if (values.markdown === undefined) return true
+): void {
+  if (values.markdown === undefined) return
   if (servers === undefined || findings.length === 0) {
     io.err(`note: ${values.markdown} was not written, because no failure was confirmed`)
-    return true
+    return
   }
-  // The report is meant for a bug tracker, so secrets are masked. That happens before shell quoting, which would change
-  // a secret so that the mask misses it. A whole argument is a value, so it is masked as if it stood after `=`.
-  const maskArgument = (word: string): string => mask(`=${word}`).replace(/^=/, "")
   const failures = findings.map((one) => ({
     ...one,
-    replay: formatCommandLine(io.program, ...argumentsToReplay(one.saved).map(maskArgument)),
-    savedText: mask(serializeFailure(options, { plan: one.plan, story: [] })),
+    savedText: serializeFailure(options, { plan: one.plan, timeline: [] }),
   }))
-  const settings = Object.fromEntries(
-    Object.entries(servers.settings).map(([name, value]) => [name, maskArgument(`${value}`)]),
-  )
-  return writeOutput(values.markdown, formatBugReport(failures, { ...servers, settings }), io)
+  const text = formatBugReport(failures, { ...servers, settings: dropSecrets(servers.settings) })
+  writeOutput(values.markdown, maskSecrets(text), io)
 }
 
 /** With `--save found.json`, further failures go to `found-2.json` and so on. */
@@ -98,33 +96,9 @@ function save(name: string, text: string, index: number, { values }: ChaosReques
   return writeOutput(file, text, io) ? file : undefined
 }
 
-/** Timelines hold thousands of log lines, and are meant for the HTML report. */
-function formatJson(report: ReportOf, findings: readonly ReplayableFailure[]): string {
-  const [failure, ...others] = findings.map((one) => ({ ...one, timeline: undefined }))
-  const otherFailures = report.otherFailures && others
-  const json = { ...report, build: buildId(), timeline: undefined, failure, otherFailures, saved: failure?.saved }
-  return JSON.stringify(json, null, 2)
-}
-
-/** One test case per property, and one more for each further failure of the same property. */
-function buildTestCases(report: ReportOf, findings: readonly ReplayableFailure[]): readonly JunitCase[] {
-  return Object.entries(report.checks).flatMap(([name, checks = 0]): JunitCase | readonly JunitCase[] => {
-    const own = findings.filter(({ promise }) => promise === name)
-    if (own.length > 0)
-      return own.map((failure, index) => ({
-        name: index === 0 ? name : `${name} (${index + 1})`,
-        checks,
-        outcome: { tag: "failure", message: failure.says },
-        details: [...formatChaosReport({ ...report, failure, otherFailures: [] }), `Run again: ${failure.replay}`],
-      }))
-    if (report.verdict === "undecided")
-      return { name, checks, outcome: { tag: "error", message: "undecided" }, details: formatChaosReport(report) }
-    const message = report.failure ? "another property was violated" : "nothing to check"
-    return {
-      name,
-      checks,
-      outcome: report.failure || checks === 0 ? { tag: "skipped", message } : undefined,
-      details: [],
-    }
-  })
+/** Charts hold thousands of log lines, and are meant for the HTML report. `failure` belongs to the library. */
+function formatJson(report: ReportOf & { readonly violations: readonly ReplayableFailure[] }): string {
+  const violations = report.violations.map((one) => ({ ...one, chart: undefined }))
+  const saved = report.violations[0]?.saved
+  return JSON.stringify({ ...report, violations, chart: undefined, failure: undefined, saved }, null, 2)
 }

@@ -5,10 +5,11 @@ import type { UncheckedChaosOptions } from "../../commands/chaos/options/saved.t
 import { formatFirstFailure } from "../../commands/chaos/report-text.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
-import { exitCodes, exitInterrupted, exitUnwritable } from "../exit.ts"
+import { exitCodes, exitInterrupted } from "../exit.ts"
 import type { Io } from "../io.ts"
 import { newProgressLine } from "../print/progress.ts"
 import { noteRelease } from "../print/release-note.ts"
+import { describeSetup } from "../serve/options.ts"
 import type { ChaosValues } from "./flags.ts"
 import { parseChaosRequest } from "./request.ts"
 import { writeResults } from "./results.ts"
@@ -21,14 +22,17 @@ import { chooseSystem } from "./systems.ts"
 
 export async function runChaos(words: readonly string[], flags: ChaosValues, io: Io): Promise<number> {
   const request = parseChaosRequest(words, flags, (message) => io.err(`note: ${escapeControlCharacters(message)}`))
-  noteRelease(request.values.kafka, io)
+  const { kafka, replay, "set-file": files } = request.values
+  noteRelease(kafka, io)
+  if (!files && !replay && !request.options.zookeeper)
+    io.err(`note: Each run gets a new cluster. ${describeSetup(false)}`)
   if (request.options.logs) createLogFolder(request.options.logs)
   const options = await withEffectiveSettings(request.options, io)
   warnOfInheritedAddresses(options, (message) => io.err(`warning: ${message}`))
   const report = await withProgress(request.command, options, io)
-  const isWritten = writeResults(report, { ...request, options }, io)
+  writeResults(report, { ...request, options }, io)
   if (io.isInterrupted()) return exitInterrupted
-  return exitCodes[report.verdict] || (isWritten ? 0 : exitUnwritable)
+  return exitCodes[report.verdict]
 }
 
 /** A wrong folder must not show only after the check has taken its time. */

@@ -122,8 +122,8 @@ describe("a rule that keeps a replica out of the ISR", () => {
     [{ properties: ["cluster-heals"] }, ["--property", "except replicas-catch-up"]],
   ])("passes with %j and %j", async (keys, options) => {
     const { out } = await check({ ...scenario, ...keys }, observer, "--json", ...options)
-    const { violation, properties } = JSON.parse(out)
-    expect(violation).toBeNull()
+    const { violations, properties } = JSON.parse(out)
+    expect(violations).toEqual([])
     expect(properties.map(({ name }: { name: string }) => name)).not.toContain("replicas-catch-up")
   })
 
@@ -173,8 +173,8 @@ describe("a user's property that a known bug violates", () => {
     )
   })
 
-  test("names the key that searches beyond that bug", async () => {
-    expect((await check(scenario, onlyReplicas)).out).toContain("add `knownDefects: all`")
+  test("fails a strict check", async () => {
+    expect((await check(scenario, onlyReplicas, "--strict")).code).toBe(1)
   })
 })
 

@@ -22,24 +22,34 @@ const root = toyRoot()
 const run = (...words: readonly string[]) => quorate(packageRoot, words, { width: 1_000 }, undefined, systems)
 const few = ["--runs", "2", "--workers", "1"]
 
-const nodes = (variables: Record<string, number>): string =>
+const nodes = (variables: Record<string, number | string>): string =>
   compose(kraftNodes(["broker", "broker", "broker", "controller"], () => variables))
 const safe = fileIn(root, "safe/compose.yaml", nodes(threeReplicas))
 const lagging = fileIn(root, "lagging.txt", described("events", "min.insync.replicas=2", "1,2,3/1,2"))
 
 test.each([
-  ["has one replica", nodes({})],
-  ["has min.insync.replicas=1", nodes({ KAFKA_DEFAULT_REPLICATION_FACTOR: 2 })],
-  ["With acks=1", compose(withZooKeeper(3, threeReplicas, "confluentinc/cp-kafka:6.2.0"))],
+  ["singleReplica", nodes({})],
+  ["minIsrOne", nodes({ KAFKA_DEFAULT_REPLICATION_FACTOR: 2 })],
+  ["automaticUncleanElections", nodes({ ...threeReplicas, KAFKA_UNCLEAN_LEADER_ELECTION_ENABLE: "true" })],
+  ["weakAcks", compose(withZooKeeper(3, threeReplicas, "confluentinc/cp-kafka:6.2.0"))],
 ])("a loss that the settings allow fails the check, and its trace needs no other file: %s", (cause, text) => {
   const file = fileIn(root, "weak.yaml", text)
   const { code, out } = run("check", file, ...few, "--trace-dir", join(root, "found"), "--json")
   rmSync(file)
-  const { notes, violation } = JSON.parse(out)
-  expect([code, notes.at(-1)]).toEqual([1, expect.stringContaining(cause)])
-  expect(run("replay", violation.traceFile).out).toContain("reached")
+  const [violation] = JSON.parse(out).violations
+  expect([code, violation.cause.loss]).toEqual([1, cause])
+  expect(run("replay", violation.traceFile).code).toBe(1)
   const { plan } = planOrSubstitute(readTrace(violation.traceFile, systems), undefined)
   expect(isObstacle(plan) ? plan : undefined).toBeUndefined()
+})
+
+test("--accept takes the name that a failure prints", () => {
+  const file = fileIn(root, "accepted.yaml", nodes({}))
+  expect(run("check", file, ...few).out).toContain("To accept it, add: --accept singleReplica")
+  // The internal topics have three replicas, and min.insync.replicas=1.
+  expect(run("check", file, ...few, "--accept", "singleReplica").out).toContain("To accept it, add: --accept minIsrOne")
+  expect(run("check", file, ...few, "--accept", "singleReplica", "--accept", "minIsrOne").code).toBe(0)
+  expect(run("check", "smallest", "--accept", "weakAcks").code).toBe(64)
 })
 
 test("a pass says what it covered, and claims no more than survive", async () => {

@@ -1,16 +1,17 @@
-// `quorate check FILE…` with the files of a real cluster. It differs from the check of a scenario in two ways:
-//
-// 1. A loss that the cluster's settings allow fails it, because an operator asks about the cluster, and not about Kafka.
-// 2. A pass says which losses remain possible, so that it never contradicts `survive`.
+// `quorate check FILE…` with the files of a real cluster. Its random runs can miss the few events that a weak setting
+// does not survive, so those are tried too. A pass says what it has covered.
 
 import type { CheckOptions } from "../../commands/check/options.ts"
 import type { CheckResult } from "../../commands/check/outcome.ts"
 import type { ClusterSearch } from "../../deployment/index.ts"
+import { sameData } from "../../engine/data.ts"
 import { isNotice, type Property } from "../../engine/index.ts"
 import { createViolation } from "../../engine/violation.ts"
+import { listNarrowKeys } from "../../formats/spec/allowed-losses.ts"
 import { buildScenario, type Scenario } from "../../formats/spec/scenario.ts"
 import type { KafkaConfig } from "../../incidents/plan/cluster.ts"
 import type { SettingsLoss } from "../../incidents/weak-settings.ts"
+import { decide } from "../../report/decide.ts"
 import { invariant } from "../../support/errors.ts"
 import { partAt } from "../../support/validate.ts"
 import type { CommandContext } from "../context.ts"
@@ -45,43 +46,45 @@ export function loadClusterFiles(
     const scenario = buildClusterScenario(planned, request, context)
     function checkWith(search: (options: CheckOptions) => CheckResult): CheckResult {
       const checked = search({ ...request, budget })
-      if (checked.verdict === "violated" || checked.isGoalSearch) return checked
+      const [first] = checked.violations
+      if (checked.isGoalSearch || (first !== undefined && first.cause.kind !== "weak-setting")) return checked
       const isWhole = request.properties === undefined && checked.stopped !== "interrupted"
+      const accepted = request.strict ? {} : scenario.accepted
       const loss = isWhole
-        ? incidents?.findSettingsLoss({ ...planned, scenario }, { systems, overrides, root })
+        ? incidents?.findSettingsLoss({ ...planned, scenario, accepted }, { systems, overrides, root })
         : undefined
-      return loss === undefined ? withRemainingLosses(checked) : withLoss(checked, loss)
+      if (first === undefined) return loss === undefined ? withCoverage(checked) : withLoss(checked, loss)
+      // Real servers can run these events, but not every trace of a search.
+      return loss !== undefined && sameData(loss.cause, first.cause) ? withLoss(checked, loss) : checked
     }
     return { scenario, checkWith }
   })
 }
 
-/** A producer that retries without idempotence violates these by design. */
-const ofIdempotence = ["idempotent-records-appear-once", "records-keep-their-order"]
-
 /** Nobody has written the goals of this scenario, so one that its runs miss says nothing about the cluster. */
 function buildClusterScenario(
   { document }: ClusterSearch,
-  { overrides }: CheckRequest,
+  { overrides, accept }: CheckRequest,
   { systems, root }: CommandContext,
 ): Scenario {
   const scenario = buildScenario(document, systems, overrides, root)
-  const retries = partAt(scenario.config, ["kafka", "producer"]) === "retries"
-  const isLeftOut = (one: Property<object>): boolean =>
-    one.kind === "sometimes" ? !isNotice(one) : retries && ofIdempotence.includes(one.name)
-  const exceptions = new Set(scenario.properties.filter(isLeftOut).map(({ name }) => `except ${name}`))
-  const data = { ...(document.data as object), properties: ["all", ...exceptions] }
+  const goals = scenario.properties.filter((one) => one.kind === "sometimes" && !isNotice(one))
+  const losses = accept.filter((name) => listNarrowKeys(scenario.system).includes(name))
+  const data = {
+    ...(document.data as object),
+    properties: ["all", ...new Set(goals.map(({ name }) => `except ${name}`))],
+    allowedLosses: Object.fromEntries(losses.map((name) => [name, ["affected"]])),
+    knownBugs: accept.filter((name) => !losses.includes(name)),
+  }
   const source = document.source && {
     ...document.source,
     doubts: [...document.source.doubts, ...doubtUnwritable(scenario.config)],
   }
   const built = buildScenario({ ...document, data, source }, systems, overrides, root)
-  const note = "The producer is not idempotent, so a retry can duplicate or reorder records. That is not checked."
-  const notes = retries ? [...built.notes, note] : built.notes
-  if (overrides.some(({ path }) => path[0] === "budgets")) return { ...built, notes }
+  if (overrides.some(({ path }) => path[0] === "budgets")) return built
   // The budgets are ours, so the result does not tell the user which of them had no effect.
   const chosen = built.chosen && { chosen: { ...built.chosen, budgets: [] } }
-  return { ...built, ...chosen, notes: notes.filter((text) => !/^No effect.*: budgets\./.test(text)) }
+  return { ...built, ...chosen, notes: built.notes.filter((text) => !/^No effect.*: budgets\./.test(text)) }
 }
 
 /** Before Kafka 3.7, a topic with fewer replicas than its minimum takes no write with acks=all (KAFKA-15583). */
@@ -96,44 +99,44 @@ function doubtUnwritable(config: unknown): readonly string[] {
     )
 }
 
-const diskLoss = "a-lost-disk-costs-an-acknowledged-record"
-
 /** The guarantee for acknowledged records has exemptions, which `survive` reports as losses. */
-function withRemainingLosses(checked: CheckResult): CheckResult {
+function withCoverage(checked: CheckResult): CheckResult {
   const { scenario, properties, verdict } = checked
-  const remaining = `Any cluster can lose a record with acks=1, or if brokers lose a disk or their unflushed writes at the wrong moment. --goal ${diskLoss} looks for that.`
-  const notes = [
-    // The short report of a pass leaves out what the scenario is about.
-    ...(verdict === "passed" ? [`Covered: ${scenario.about.replace(/^T/, "t")}`] : []),
-    ...scenario.notes,
-    ...(partAt(scenario.config, ["kafka"]) === undefined ? [] : [remaining]),
-  ]
+  // The short report of a pass leaves out what the scenario is about.
+  const notes = [...(verdict === "passed" ? [`Covered: ${scenario.about.replace(/^T/, "t")}`] : []), ...checked.notes]
   const qualify = (one: Property<object>): Property<object> =>
     one.name.startsWith("acknowledged-records-") && one.title !== undefined
       ? { ...one, title: "records with acks=all survive while no broker loses data on its disk" }
       : one
-  return { ...checked, properties: properties.map(qualify), scenario: { ...scenario, notes } }
+  return { ...checked, properties: properties.map(qualify), notes }
 }
 
 /** The result of a search, with a loss as its counterexample. */
-function withLoss(checked: CheckResult, { trace, step, says }: SettingsLoss): CheckResult {
+function withLoss(checked: CheckResult, { trace, step, says, cause }: SettingsLoss): CheckResult {
   const { property, config, model, data, incident } = trace
-  const { scenario, report, properties } = checked
+  const { scenario, report } = checked
   const where = { partition: incident.ending.lost[0]?.partition }
   const violation = createViolation({ property: property.name, where }, data.steps.slice(0, step), { shortest: null })
-  const found = {
-    verdict: "violated",
-    violation,
-    ...(report.engine === "exhaustive" && { violations: [violation] }),
-  } as const
+  const properties = [...checked.properties.filter(({ name }) => name !== property.name), property]
+  const counterexample = { config, model, properties, violation, settings: [] }
+  const { verdict, violations } = decide({
+    faults: "search",
+    findings: [{ property: property.name, says, cause, counterexample }],
+  })
   return {
     ...checked,
-    verdict: "violated",
+    verdict,
+    violations: [...violations, ...checked.violations.slice(1)],
     changed: [],
-    doubts: [],
     unused: undefined,
-    scenario: { ...scenario, config, model, notes: [...scenario.notes, `The settings allow the loss below. ${says}`] },
-    properties: [...properties.filter(({ name }) => name !== property.name), property],
-    report: { ...report, ...found },
+    notes: [...scenario.notes, says],
+    scenario: { ...scenario, config, model },
+    properties,
+    report: {
+      ...report,
+      verdict: "violated",
+      violation,
+      ...(report.engine === "exhaustive" && { violations: [violation] }),
+    },
   }
 }

@@ -4,12 +4,19 @@ import { systems } from "../../../properties/systems.ts"
 import { fileIn, quorate, toyDemonstration, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
-test("a trace that cannot be saved does not cost the result", () => {
+test("a folder for traces that cannot be written is refused before the search", () => {
   const root = toyRoot()
   const folder = join(fileIn(root, "file", ""), "found")
-  const { code, out, err } = quorate(root, ["check", "--set", "target=5", "--trace-dir", folder, "--json"])
-  expect([code, JSON.parse(out).verdict]).toEqual([1, "violated"])
-  expect(err).toContain(`${folder}: the trace cannot be written there`)
+  const { code, err } = quorate(root, ["check", "--set", "target=5", "--trace-dir", folder])
+  expect([code, err]).toEqual([74, expect.stringContaining(`--trace-dir ${folder}: `)])
+})
+
+test("a trace that cannot be saved does not cost the result", () => {
+  const root = toyRoot()
+  const folder = join(root, "found")
+  const blocked = { status: () => fileIn(root, "found", ""), isTerminal: true }
+  const { code, out } = quorate(root, ["check", "--set", "target=5", "--trace-dir", folder, "--json"], blocked)
+  expect([code, JSON.parse(out).violations]).toMatchObject([1, [{ traceFile: null }]])
 })
 
 test("the exit code is settled by a violation, unless files are still to be written", () => {

@@ -1,12 +1,13 @@
 import { existsSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { type BugExplanation, explainViolation } from "../../commands/bugs/explain-violation.ts"
+import type { CheckFinding } from "../../commands/check/check-finding.ts"
 import { type CheckOptions, type IncidentToCheck, resolveRunSettings } from "../../commands/check/options.ts"
 import { type CheckResult, violationsOf } from "../../commands/check/outcome.ts"
 import { toIncidentScenario } from "../../commands/check/run-incident.ts"
 import { encodeShard, type ShardOrigin } from "../../commands/check/shard-json.ts"
 import { prepareTimings, type TraceEvents } from "../../commands/check/trace-events.ts"
-import { checkPastUnlistedBugs } from "../../commands/check/unlisted-bugs.ts"
+import { isIncident } from "../../commands/replay/replay.ts"
 import type { Model, Violation } from "../../engine/index.ts"
 import { estimateHealingSteps } from "../../engine/random/sample.ts"
 import { readBugs } from "../../formats/spec/bugs.ts"
@@ -15,6 +16,7 @@ import { findScenario } from "../../formats/spec/find-scenario.ts"
 import { customOrigin, isCustom } from "../../formats/spec/model-origin.ts"
 import { buildScenario, type Scenario } from "../../formats/spec/scenario.ts"
 import type { SystemExtension } from "../../formats/spec/system.ts"
+import { markOf } from "../../report/decide.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { readText } from "../../support/file.ts"
 import { version } from "../../support/version.ts"
@@ -27,12 +29,14 @@ import { withModule } from "../input/module.ts"
 import { isTrace, refuseModule } from "../input/wrong-file.ts"
 import type { Io } from "../io.ts"
 import { refuseIfLong } from "../print/incident-timeline.ts"
+import { type JunitInput, writeJunit } from "../print/junit-report.ts"
 import { writePages } from "../print/page-file.ts"
 import { buildTracePage, type DrawnTrace, printTraces } from "../print/picture-options.ts"
 import { type ClusterSubject, loadClusterFiles } from "./cluster-files.ts"
 import { checkHelp } from "./help.ts"
 import { drawIncidentCheck, formatIncidentReport, incidentCheckToJson, isIncidentCheck } from "./incident-lines.ts"
 import { checkToJson } from "./json.ts"
+import { toJunitInput } from "./junit.ts"
 import { describeLength, formatCheckReport } from "./lines.ts"
 import { describeChanges } from "./module-lines.ts"
 import { checkWithProgress } from "./progress.ts"
@@ -88,6 +92,11 @@ function checkScenarios(given: CheckRequest, extension: SystemExtension, context
       io.err(
         `note: ${given.module}: its model is not used, because ${file} has the model ${system.name}. To check yours, leave out the scenario`,
       )
+  if (given.accept.length > 0 && files.length < request.scenarios.length)
+    throw new QuorateError(
+      "USAGE",
+      "--accept is for the files of a cluster. In a scenario or an incident, write allowedLosses or knownBugs",
+    )
   // A wrong option is rejected before the first check begins.
   for (const scenario of scenarios) resolveRunSettings(scenario, request)
   const single = (["checkpoint", "shard"] as const).find((option) => request[option] !== undefined)
@@ -98,9 +107,8 @@ function checkScenarios(given: CheckRequest, extension: SystemExtension, context
     )
   const checks = subjects.map(({ scenario, trace, incident, checkWith }) => () => {
     if (incident !== undefined) return checkWithProgress(io, scenario, { ...request, incident })
-    const search = (options: CheckOptions): CheckResult =>
-      checkPastUnlistedBugs(scenario, options, { host: io, root }, (one, own) => checkWithProgress(io, one, own))
-    return checkWith?.(search) ?? search({ ...request, trace })
+    const search = (options: CheckOptions): CheckResult => checkWithProgress(io, scenario, options)
+    return checkWith?.(search) ?? search({ ...request, trace, runWeakScripts: context.incidents?.runWeakScripts })
   })
   const [scenario] = scenarios
   if (request.shard === undefined || scenario === undefined)
@@ -140,12 +148,14 @@ export function reportChecks(
   const traces: DrawnTrace[] = []
   const pages: DrawnTrace[] = []
   const codes: number[] = []
+  const suites: JunitInput<CheckFinding>[] = []
   for (const [index, makeCheck] of checks.entries()) {
     const { checked, explained } = withExplanations(makeCheck(), context)
     const saved = saveTraces(checked, request, io)
     if (index > 0) say("")
     const own = { ...request, scenarios: request.scenarios.slice(index, index + 1) }
     for (const line of formatReport(checked, saved, explained, own, io)) say(line)
+    if (request.junit !== undefined) suites.push(toJunitInput(checked, own, io))
     const shard = origin && encodeShard(checked, request, origin)
     const incident = isIncidentCheck(checked) ? incidentCheckToJson(checked) : undefined
     results.push({ ...checkToJson(checked, saved, explained), timings: checked.timings, incident, shard })
@@ -160,6 +170,7 @@ export function reportChecks(
   if (request.json) io.out(JSON.stringify(request.scenarios.length === 1 ? results[0] : { results }, null, 2))
   printTraces(request.form, traces, io)
   if (request.html !== undefined) writePages(request.html, pages.map(buildTracePage), io)
+  writeJunit(request.junit, "quorate check", suites, io)
   return pickWorstExitCode(codes)
 }
 
@@ -190,14 +201,14 @@ const drawInitialState = ({ scenario, properties, verdict }: CheckResult): Drawn
   says: scenario.about,
   source: scenario.file,
   isBroken: false,
-  verdict: `${exitCodes[verdict] === 0 ? "✓" : "?"} ${verdict}`,
+  verdict: `${markOf(verdict)} ${verdict}`,
   notes: [
     `No property is violated.${scenario.system.extension ? "" : " Explore the model by choosing steps yourself."}`,
   ],
 })
 
 function drawTraces(checked: CheckResult): readonly DrawnTrace[] {
-  const { scenario, report, properties, verdict } = checked
+  const { scenario, report, properties, verdict, isGoalSearch } = checked
   return violationsOf(report).map((violation) => ({
     ...violation,
     model: scenario.model,
@@ -205,8 +216,8 @@ function drawTraces(checked: CheckResult): readonly DrawnTrace[] {
     config: scenario.config,
     says: properties.find(({ name }) => name === violation.property)?.says ?? violation.property,
     source: scenario.file,
-    isBroken: verdict !== "reached",
-    verdict: verdict === "reached" ? "✓ reached" : "✗ violated",
+    isBroken: !isGoalSearch,
+    verdict: `${markOf(verdict)} ${isGoalSearch ? "reached" : verdict}`,
     notes: [describeLength(violation), ...describeChanges(checked)],
   }))
 }
@@ -217,8 +228,7 @@ function withExplanations(
   { io, root }: CommandContext,
 ): { readonly checked: CheckResult; readonly explained: Explained } {
   const { scenario, report, verdict, seconds, incident } = checked
-  if (verdict !== "violated") return { checked, explained: [] }
-  if (incident !== undefined) return { checked, explained: [incident.shown?.causes ?? []] }
+  if (verdict !== "violated" || incident !== undefined) return { checked, explained: [] }
   const start = io.now()
   const explained = violationsOf(report).map((violation) => explainByCatalogue(violation, scenario, root))
   return { checked: { ...checked, seconds: seconds + io.now() - start }, explained }
@@ -239,20 +249,19 @@ function explainByCatalogue(
 }
 
 /** Whether a check does more than print. */
-const writesFiles = ({ traceDir, checkpoint, html }: CheckRequest): boolean =>
-  traceDir !== undefined || checkpoint !== undefined || html !== undefined
+const writesFiles = ({ traceDir, checkpoint, html, junit }: CheckRequest): boolean =>
+  [traceDir, checkpoint, html, junit].some((one) => one !== undefined)
 
 function loadSubject(given: string, request: CheckRequest, context: CommandContext): Subject {
   if (!isTrace(given)) return { scenario: loadScenario(given, request, context) }
-  const { incident, incidents, ...trace } = loadTraceToCheck(given, request, context)
-  if (incident === undefined || incidents === undefined) return prepareTimings(trace)
-  const settled = { ...trace, incident }
-  refuseIfLong(settled, { ...request.shown, form: request.form, html: request.html })
-  const explain: IncidentToCheck["explain"] = (violation, cluster) =>
-    explainByCatalogue(violation, cluster, context.root)
+  const candidates = loadTraceToCheck(given, request, context)
+  const [{ trace }] = candidates
+  if (!isIncident(trace) || trace.incidents === undefined) return prepareTimings(candidates, context.root)
+  refuseIfLong(trace, { ...request.shown, form: request.form, html: request.html })
+  const { searchTimings } = trace.incidents
   return {
-    scenario: toIncidentScenario(settled),
-    incident: { settled, explain, searchTimings: incidents.searchTimings },
+    scenario: toIncidentScenario(trace),
+    incident: { candidates: candidates as IncidentToCheck["candidates"], searchTimings },
   }
 }
 

@@ -59,7 +59,7 @@ export function formatProperties(reports: readonly PropertyReport[], checked: Ch
 function markOf({ verdict }: PropertyReport, checked: CheckResult, paint: TextStyles): string {
   if (verdict === "unreached" && isPassingVerdict(checked.verdict)) return "-"
   if (isPassingVerdict(verdict)) return paint.good("✓")
-  return verdict === "not-judged" || verdict === "undecided" ? "?" : paint.bad("✗")
+  return verdict === "violated" ? paint.bad("✗") : "?"
 }
 
 function describeResult({ kind, verdict, runs }: PropertyReport): string {

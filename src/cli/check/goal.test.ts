@@ -20,8 +20,8 @@ test.each([
 
 test("a program gets the steps, and no violation", () => {
   const { out } = run("--goal", "both-full", "--engine", "exhaustive", "--json")
-  const { verdict, violation, reached } = JSON.parse(out)
-  expect([verdict, violation, reached.length]).toEqual(["reached", null, 2])
+  const { verdict, outcome, violations, reached } = JSON.parse(out)
+  expect([verdict, outcome, violations, reached.length]).toEqual(["passed", "reached", [], 2])
 })
 
 test("a goal that no state reaches ends with the exit code of an unreached goal", async () => {

@@ -13,20 +13,33 @@ import { joinTruncated } from "../../support/nearest.ts"
  * entry. It says which share of the runs had the property's situation, except after an exhaustive search, which has no
  * runs.
  */
-export function listGuarantees({ properties, report, searched }: CheckResult): readonly string[] {
+export function listGuarantees(checked: CheckResult): readonly string[] {
+  const { properties, report, searched } = checked
   const held = properties.flatMap(({ name, title, exercisedBy }) => {
     const result = report.properties.find((one) => one.name === name)
     if (title === undefined || result === undefined || !isPassingVerdict(result.verdict)) return []
     const untested = listUntestedValues(searched?.report.varied, name)
     if (untested.length > 0)
       return { title, text: `${title}, but only in other clusters than yours: not with ${joinTruncated(untested, 3)}` }
-    if (report.engine === "exhaustive" || exercisedBy === undefined || result.exercisedRuns === undefined)
-      return { title, text: title }
+    if (report.engine === "exhaustive")
+      return { title, text: name.startsWith("acknowledged-records-") ? title + describeAccepted(checked) : title }
+    if (exercisedBy === undefined || result.exercisedRuns === undefined) return { title, text: title }
     const share = result.exercisedRuns / report.runs
     const runs = share === 0 ? "but no run had" : `${formatShare(share)} of runs had`
     return { title, text: `${title} (${runs} ${exercisedBy.says})` }
   })
   return [...groupBy(held, ({ title }) => title).values()].map(([{ text }]) => text)
+}
+
+/** A proof does not cover the records that an accepted setting loses. */
+function describeAccepted({ scenario: { system, config, accepted }, properties }: CheckResult): string {
+  const possible = [...(system.harms?.lossProperties ?? []), ...properties.map(({ name }) => name)]
+  const losses = Object.entries(system.harms?.listCausesByDesign(config) ?? {}).flatMap(([name, cause]) =>
+    cause.kind === "weak-setting" && possible.includes(name) && accepted?.losses?.includes(cause.loss)
+      ? cause.loss
+      : [],
+  )
+  return losses.length === 0 ? "" : `, apart from the losses that you accept: ${[...new Set(losses)].join(", ")}`
 }
 
 const budgetWords: Readonly<Record<string, string>> = { cuts: "network partitions" }

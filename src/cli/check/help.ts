@@ -5,8 +5,11 @@ acknowledged record is never lost". SCENARIO describes the cluster and its fault
 built-in scenario (quorate list). Without one, the default scenario runs.
 
 Given the files or the folder of a real cluster, as quorate survive reads them, check searches that cluster under
-overlapping failures, with its release and Kafka's defaults. It takes up to two minutes, and also fails on a loss that
-the settings allow, as with one replica. The key cluster of a scenario names such files (docs/guides/scenarios.md).
+overlapping failures, with its release and Kafka's defaults. It takes up to two minutes. The key cluster of a scenario
+names such files (docs/guides/scenarios.md).
+
+A check fails on each harm that recommended settings on the latest release would not suffer, and names the setting or
+the upgrade that helps. A pass names the known bugs that no release fixes (docs/reference/exit-codes.md).
 
 Given a trace or an incident file, check keeps its faults, requests and repairs in their order, and tries other timings
 of them: could it have ended worse? --runs is then the number of timings. The options that choose a search do not apply.
@@ -14,14 +17,16 @@ For an incident, the first line says whether a timing loses more data or ends in
 
 What to check
   --set path.to.key=value   change the configuration; may be repeated
+  --kafka RELEASE           use the rules and the defaults of this release, such as 3.9.1
   --module FILE             load JavaScript or TypeScript. FILE exports properties, rules, state and actions for the
                             scenario's model (docs/guides/proposals.md), or a model of your own with its properties,
                             which needs no scenario (docs/guides/models.md)
-  --property NAME           check only this property; may be repeated. --property none only explores states
+  --property NAME           check only this property; may be repeated. --property none only counts states
   --property "except NAME"  leave out this property, and check the others
   --goal NAME               find the shortest trace to a situation (see quorate list MODEL); checks no property
   --deadlock                also check for deadlocks: states in which nothing more can happen
-  --strict                  treat a known bug or an allowed loss as a violation, with exit code 1
+  --strict                  fail on every known bug and every lost record, even if the scenario accepts it
+  --accept NAME             for a cluster's files: accept a loss, such as minIsrOne, or a known bug; may be repeated
 
 How
   --engine random           random runs: the default, unless the scenario says otherwise
@@ -62,6 +67,7 @@ Output
   --changes                 the full report, and the state changes of each step
   --trace-dir DIR           save each counterexample in DIR, for quorate replay
   --html FILE               write a page for each counterexample, to step through it in a browser
+  --junit FILE              write the result as JUnit XML
   --json                    print one JSON document on stdout; everything else goes to stderr
   --mermaid                 likewise, each counterexample as a sequence diagram, for an issue or a pull request
   --svg                     likewise, a sequence diagram as an image, for a slide or a wiki

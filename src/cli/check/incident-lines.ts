@@ -2,27 +2,35 @@
 //
 // A timing is a map from the index of an event to how that event departs from the settled run, so the empty map is the
 // settled run itself. `incident.worst` is a timing that loses more data than the settled run, or else one that ends in
-// an outage. `incident.findings` has the violated properties, each with a timing, and `incident.shown` is the finding
-// that fails the check. A finding `isVisible` if a client or an administrator sees it, or if the user has named its
-// property. Otherwise the property is "internal".
+// an outage. `incident.findings` has the harms and the violated properties, each with a timing, and `incident.shown` is
+// the first that fails the check.
 
 import type { CheckResult, TimingsReport } from "../../commands/check/outcome.ts"
 import { listCheckedProperties } from "../../commands/check/results.ts"
 import { isNotice, type Violation } from "../../engine/index.ts"
 import type { Advice } from "../../incidents/advice/advice.ts"
-import { describeEnding, describeExemption, nameLosses, nameOutage } from "../../incidents/result/ending-text.ts"
+import { describeTolerated, describeViolations } from "../../incidents/findings/text.ts"
+import {
+  describeEnding,
+  describeExemption,
+  nameEvent,
+  nameLosses,
+  nameOutage,
+} from "../../incidents/result/ending-text.ts"
+import { isAboutLoss } from "../../incidents/result/loss-properties.ts"
 import type { RunEvent } from "../../incidents/run/run-incident.ts"
-import type { Finding, Witness } from "../../incidents/timings/search.ts"
+import type { TimingFinding, Witness } from "../../incidents/timings/search.ts"
+import { markOf } from "../../report/decide.ts"
+import { describeDoubts } from "../../report/text.ts"
 import { formatBuild } from "../../support/build-id.ts"
 import { formatCount, formatList, formatNumber, wrapText } from "../../support/text.ts"
 import { createStyles, type Io } from "../io.ts"
-import { drawIncidentTrace, formatIncidentTimeline, isKafka, nameEvent } from "../print/incident-timeline.ts"
+import { drawIncidentTrace, formatIncidentTimeline, isKafka } from "../print/incident-timeline.ts"
 import { knownBugToJson } from "../print/known-bug-text.ts"
 import type { DrawnTrace } from "../print/picture-options.ts"
-import { describeKnownBug, readCatalogueBugs } from "../replay/known-bugs.ts"
+import { describeKnownBug, findChosenBugs, readCatalogueBugs } from "../replay/known-bugs.ts"
+import { formatVerdictLines, indentSentences } from "../replay/verdict-lines.ts"
 import { formatDetails } from "./details.ts"
-import { formatExplanationLines } from "./lines.ts"
-import { explainVerdict } from "./meaning.ts"
 import { formatFileCommand, formatRerunCommand } from "./rerun-command.ts"
 import type { CheckRequest } from "./run-options.ts"
 import type { SavedTraces } from "./save-traces.ts"
@@ -33,60 +41,55 @@ export type IncidentCheck = CheckResult & Required<Pick<CheckResult, "incident" 
 export const isIncidentCheck = (checked: CheckResult): checked is IncidentCheck => checked.incident !== undefined
 
 /** A timing that the report shows, with the violation that it marks. */
-type ShownTiming = Witness & { readonly violation: Violation | undefined }
+type ShownTiming = Witness & { readonly violation?: Violation }
 
-/** The timing that ends worst, and that of the violation if it is another one. */
+/** The timing that fails the check, and that which ends worst if it is another one. */
 function listShown({ incident: { worst, shown }, isGoalSearch }: IncidentCheck): readonly ShownTiming[] {
-  const ofWorst = worst === undefined || isGoalSearch ? [] : [worst]
-  return [...ofWorst, ...(shown === undefined || ofWorst.some(({ trace }) => trace === shown.trace) ? [] : [shown])]
+  const isOwn = worst === undefined || isGoalSearch || worst.trace === shown?.trace
+  return [...(shown === undefined ? [] : [shown]), ...(isOwn ? [] : [worst])]
 }
 
-/** The mark with the verdict, and the result. A tick needs no loss, no worse timing, and no harm that is allowed or exempt. */
-function formatHeadline(checked: IncidentCheck): { readonly verdict: string; readonly says: string } {
-  const { verdict, incident, timings, isGoalSearch, scenario } = checked
-  if (isGoalSearch) return { verdict: `${verdict === "reached" ? "✓" : "✗"} ${verdict}`, says: scenario.file }
+/** The words after the verdict. */
+function describeResult(checked: IncidentCheck): string {
+  const { incident, timings, isGoalSearch, scenario, doubts } = checked
   const { worst, harms, shown, settled } = incident
+  if (isGoalSearch) return `${shown === undefined ? "no" : "a"} timing of ${scenario.file} reaches the goal`
+  const guess = doubts.find(({ kind }) => kind === "guess")
+  if (guess !== undefined) return guess.says
+  if (shown !== undefined) {
+    const what = shown.harm ?? `${shown.isInternal ? "the internal property " : ""}${shown.property} is violated`
+    return `in ${shown.timing.size === 0 ? "the settled run" : "another timing"} of ${scenario.file}, ${what}`
+  }
   if (worst !== undefined) {
     const how = [...(harms.loss > 0 ? ["loses more data"] : []), ...(harms.outage > 0 ? ["ends in an outage"] : [])]
-    return {
-      verdict: verdict === "passed" ? "! worse" : `✗ ${verdict}`,
-      says: `another timing of ${scenario.file} ${how.join(", or ")}`,
-    }
+    return `no timing of ${scenario.file} harms a record${harms.loss > 0 ? " beyond what the file accepts" : ""}, but one ${how.join(", or ")} (worse)`
   }
-  const losses = nameLosses(settled.incident.ending)
   const outage = nameOutage(settled.incident.ending.troubles)
   const others = formatCount(Math.max(0, timings.tried - 1), "other timing")
   const answer = `of ${others} of ${scenario.file}, none loses more data or ends in ${outage ? "a worse" : "an"} outage`
-  if (shown === undefined) {
-    const usual = formatList([losses ?? [], outage ?? []].flat())
-    const allowed = losses === undefined ? nameAllowedHarm(incident) : undefined
-    const word = verdict !== "passed" ? `✗ ${verdict}` : (losses ?? allowed) ? "- allowed-loss" : "✓ passed"
-    const buts = [...(usual === "" ? [] : [`in the settled run ${usual}`]), ...(allowed === undefined ? [] : [allowed])]
-    return { verdict: word, says: buts.length === 0 ? answer : `${answer}, but ${buts.join(", and ")}` }
-  }
-  const what = shown.isVisible ? shown.violation.property : "an internal property"
-  return {
-    verdict: "✗ violated",
-    says: `${answer}, but ${shown.timing.size === 0 ? "the settled run" : "one"} violates ${what}`,
-  }
+  const usual = formatList([nameLosses(settled.incident.ending) ?? [], outage ?? []].flat())
+  return usual === "" ? answer : `${answer}, but in the settled run ${usual}`
 }
 
-/**
- * Names a harm that violates no property and loses no record, but still rules out a tick, as it does in `replay`: an
- * exemption that any timing has needed, or a notice of the settled run.
- */
-function nameAllowedHarm({ settled, exemptions }: IncidentCheck["incident"]): string | undefined {
-  const exemption = exemptions.find(({ isHarmless }) => !isHarmless)
-  if (exemption !== undefined) return `a timing violates ${exemption.property}, which is an expected failure here`
-  const [notice] = settled.incident.notices
-  return notice && `the settled run has the allowed outcome ${notice.name}`
-}
+/** The causes of the findings, what helps, and the doubts. */
+const describeFindings = (checked: IncidentCheck): readonly string[] => [
+  ...describeDoubts({ doubts: checked.doubts.filter(({ kind }) => kind !== "guess") }),
+  ...describeViolations(checked),
+  ...describeTolerated(checked),
+]
 
-const readCauses = ({ incident: { settled } }: IncidentCheck, { causes }: Advice) =>
-  readCatalogueBugs(causes, settled.incident.plan.options.root)
+const readBugs = ({ incident: { settled } }: IncidentCheck, ids: readonly string[]) =>
+  readCatalogueBugs(ids, settled.incident.plan.options.root)
+
+const listBugIds = ({ incident }: IncidentCheck, { cause }: TimingFinding): readonly string[] =>
+  cause.kind === "known-bug"
+    ? [cause.id]
+    : cause.kind === "within-guarantee"
+      ? findChosenBugs(incident.findings, incident.settled.incident.plan.options.root)
+      : []
 
 const describeAdvice = (checked: IncidentCheck, advice: Advice | undefined): readonly string[] =>
-  advice === undefined ? [] : [...readCauses(checked, advice).flatMap(describeKnownBug), ...advice.sentences]
+  advice === undefined ? [] : [...readBugs(checked, advice.causes).flatMap(describeKnownBug), ...advice.sentences]
 
 /**
  * Advice names the known bugs behind a loss or a stall, and what would have prevented it. Only the settled run and the
@@ -105,11 +108,7 @@ export function formatIncidentReport(
 ): readonly string[] {
   const { incident, timings, isGoalSearch } = checked
   const { settled } = incident
-  const { good, bad, strong } = createStyles(io)
-  const { verdict, says } = formatHeadline(checked)
-  const indent = (sentences: readonly string[]): readonly string[] =>
-    sentences.flatMap((text) => wrapText(text, io.width, "  ", "    "))
-  const [mark = "", word = ""] = verdict.split(" ")
+  const indent = (sentences: readonly string[]): readonly string[] => indentSentences(sentences, io, "    ")
   const shown = listShown(checked)
   const showsSettled = shown.length === 1 && shown[0]?.timing.size === 0
   const hasSettledAdvice = shown.some(({ timing }) => timing.size === 0)
@@ -117,18 +116,12 @@ export function formatIncidentReport(
     (file) => `Saved: ${formatFileCommand(checked, io.program, "replay", file)}`,
   )
   return [
-    ...wrapText(
-      `${(mark === "✓" ? good : mark === "-" ? strong : bad)(mark)} ${strong(word)}: ${says}`,
-      io.width,
-      "",
-      "  ",
-    ),
-    ...indent(isGoalSearch ? [] : describeHarms(checked)),
+    ...formatVerdictLines(checked, describeResult(checked), io),
+    ...indent(isGoalSearch ? [] : [...describeFindings(checked), ...describeHarms(checked)]),
     ...formatNoteLines(checked, io),
     ...shown.flatMap((one) => ["", ...formatTiming(one, checked, request, io)]),
     ...(shown.length > 0 ? [""] : []),
     ...indent([
-      ...describeApart(checked).map((text) => `! ${text}`),
       ...(isGoalSearch ? [] : describeNotices(checked).map((text) => `! ${text}`)),
       ...incident.exemptions.map((exemption) => `! ${describeExemption(exemption)}`),
       ...[...warnOfEvents(timings), ...warnOfBounds(checked)].map((text) => `! ${text}`),
@@ -151,7 +144,7 @@ function describeSettledAdvice(checked: IncidentCheck): readonly string[] {
   return [`For the settled run: ${first}`, ...rest]
 }
 
-function describeHarms({ incident: { harms, worst, shown }, timings, verdict }: IncidentCheck): readonly string[] {
+function describeHarms({ incident: { harms, worst }, timings }: IncidentCheck): readonly string[] {
   if (worst === undefined) return []
   const counts = [
     ...(harms.loss > 0 ? [`${formatNumber(harms.loss)} lost more data than the settled run`] : []),
@@ -159,15 +152,12 @@ function describeHarms({ incident: { harms, worst, shown }, timings, verdict }: 
       ? [`${formatNumber(harms.outage)} ended in an outage that the settled run does not have`]
       : []),
   ]
-  const isAllowed = verdict === "passed" || (shown !== undefined && !shown.isVisible)
-  return [
-    `Of ${formatCount(timings.tried, "timing")}, ${formatList(counts)}.${isAllowed ? " That violates no guarantee that clients have." : ""}`,
-  ]
+  return [`Of ${formatCount(timings.tried, "timing")}, ${formatList(counts)}.`]
 }
 
 function formatTiming(shown: ShownTiming, checked: IncidentCheck, request: CheckRequest, io: Io): readonly string[] {
   const { trace, violation } = shown
-  const finding = violation === checked.incident.shown?.violation ? checked.incident.shown : undefined
+  const finding = shown === checked.incident.shown ? checked.incident.shown : undefined
   const isBroken = violation !== undefined && !checked.isGoalSearch
   const says = checked.properties.find(({ name }) => name === violation?.property)?.says
   const indent = (sentences: readonly string[]): readonly string[] =>
@@ -186,9 +176,11 @@ function formatTiming(shown: ShownTiming, checked: IncidentCheck, request: Check
         ? [`${isBroken ? "Violated" : "Reached"}: ${violation.property}, at step ${violation.length}. ${says}.`]
         : [],
     ),
-    ...formatExplanationLines(finding?.causes ?? [], io),
     ...indent([
       ...remarks,
+      ...readBugs(checked, finding === undefined || checked.isGoalSearch ? [] : listBugIds(checked, finding)).flatMap(
+        describeKnownBug,
+      ),
       ...describeAdvice(checked, findAdvice(checked, shown)),
       ...describeEnding(trace.incident, isKafka(trace)),
     ]),
@@ -215,23 +207,13 @@ function describeTiming({ trace, timing }: Witness): string {
   return `In this timing, ${formatList(differences)}`
 }
 
-/** The violations that the report does not show. */
-function describeApart({ incident: { findings, shown } }: IncidentCheck): readonly string[] {
-  const describe = ({ violation: { property }, causes: [cause], isVisible }: Finding): string => {
-    const what = isVisible ? property : `the internal property ${property}`
-    if (cause === undefined) return `A timing also violates ${what}. To see it, add --property ${property}.`
-    return `The known bug ${cause.bug.id} also violates ${what}. To see it, add --property ${property}.`
-  }
-  return [
-    ...new Set(findings.filter(({ violation }) => violation.property !== shown?.violation.property).map(describe)),
-  ]
-}
-
 const describeNotices = ({ properties, report }: IncidentCheck): readonly string[] =>
-  properties.filter(isNotice).flatMap(({ name, says }) => {
-    const runs = report.properties.find((one) => one.name === name)?.runs
-    return runs ? `${says} (in ${formatCount(runs, "timing")}). To see how, add --goal ${name}` : []
-  })
+  properties
+    .filter((one) => isNotice(one) && !isAboutLoss(one.name))
+    .flatMap(({ name, says }) => {
+      const runs = report.properties.find((one) => one.name === name)?.runs
+      return runs ? `${says} (in ${formatCount(runs, "timing")}). To see how, add --goal ${name}` : []
+    })
 
 function warnOfEvents({ tried, events }: TimingsReport): readonly string[] {
   return events.flatMap(({ event, number, impossible, withoutEffect }) => {
@@ -246,7 +228,7 @@ function warnOfEvents({ tried, events }: TimingsReport): readonly string[] {
 
 function describeScope(checked: IncidentCheck): readonly string[] {
   const { timings, isGoalSearch, verdict, seconds, scenario, incident } = checked
-  const violated = incident.findings.map(({ violation }) => violation.property)
+  const violated = incident.findings.map(({ property }) => property)
   const unheld = [
     ...violated,
     ...incident.settled.incident.exemptFromLoss,
@@ -261,30 +243,34 @@ function describeScope(checked: IncidentCheck): readonly string[] {
       ? "In each timing, at least one event was impossible."
       : `Every event was possible in ${formatNumber(timings.complete)} of them.`
   const caveat = `Random timings are not a proof, and no other fault or order of events was tried. ${scenario.system.assumes ?? ""}`
-  const meaning = {
-    passed: caveat,
-    violated: "",
-    reached: "",
-    unreached: "No timing reached the goal. Try more --runs.",
-  }
+  const meaning = isGoalSearch
+    ? verdict === "unreached"
+      ? "No timing reached the goal. Try more --runs."
+      : ""
+    : verdict === "passed"
+      ? caveat
+      : ""
   return [
     `${what} in ${formatCount(timings.tried, "timing")} of ${formatCount(timings.events.length, "event")}; ${seconds.toFixed(1)} s. ${complete}`,
     "Each timing runs the same events with other delays. The settled run is the timing that replay shows.",
-    verdict in meaning && (isGoalSearch || verdict !== "unreached")
-      ? meaning[verdict as keyof typeof meaning]
-      : explainVerdict(checked),
+    meaning,
   ].filter((text) => text !== "")
 }
 
 /** The pictures of the timings that the report shows. Where it shows none, that of the settled run. */
 export function drawIncidentCheck(checked: IncidentCheck): readonly DrawnTrace[] {
   const shown = listShown(checked)
-  const headline = formatHeadline(checked)
-  const timings =
-    shown.length > 0 ? shown : [{ trace: checked.incident.settled, timing: new Map(), violation: undefined }]
+  const headline = { verdict: `${markOf(checked.verdict)} ${checked.verdict}`, says: describeResult(checked) }
+  const timings: readonly ShownTiming[] =
+    shown.length > 0 ? shown : [{ trace: checked.incident.settled, timing: new Map() }]
   return timings.map((one) => {
     const advice = describeAdvice(checked, findAdvice(checked, one))
-    const notes = [`${describeTiming(one)}.`, ...advice, ...describeEnding(one.trace.incident, isKafka(one.trace))]
+    const notes = [
+      `${describeTiming(one)}.`,
+      ...describeFindings(checked),
+      ...advice,
+      ...describeEnding(one.trace.incident, isKafka(one.trace)),
+    ]
     return drawIncidentTrace(one.trace, checked.isGoalSearch ? undefined : one.violation, { ...headline, notes })
   })
 }
@@ -294,7 +280,7 @@ export function incidentCheckToJson(checked: IncidentCheck) {
   const { harms, worst, findings, settled, exemptions } = checked.incident
   const adviceToJson = (advice: Advice | undefined) =>
     advice && {
-      knownBugs: readCauses(checked, advice).map(knownBugToJson),
+      knownBugs: readBugs(checked, advice.causes).map(knownBugToJson),
       preventedBy: advice.preventedBy,
     }
   return {
@@ -312,10 +298,10 @@ export function incidentCheckToJson(checked: IncidentCheck) {
           ...adviceToJson(checked.advice?.worst),
         }
       : null,
-    violated: findings.map(({ violation, isVisible, causes }) => ({
-      property: violation.property,
-      isInternal: !isVisible,
-      knownBugs: causes.map(({ bug }) => bug.id),
+    violated: findings.map(({ property, isInternal = false, cause }) => ({
+      property,
+      isInternal,
+      knownBugs: cause.kind === "known-bug" ? [cause.id] : [],
     })),
   }
 }

@@ -1,12 +1,11 @@
 import type { BugExplanation } from "../../commands/bugs/explain-violation.ts"
+import type { CheckFinding } from "../../commands/check/check-finding.ts"
 import type { CheckResult } from "../../commands/check/outcome.ts"
-import { violationsOf } from "../../commands/check/outcome.ts"
-import type { CheckWithUnlistedBug } from "../../commands/check/unlisted-bugs.ts"
+import { toReport, violationsOf } from "../../commands/check/outcome.ts"
 import type { BoundHit, Violation } from "../../engine/index.ts"
 import { parentNameOf } from "../../engine/named-properties.ts"
 import { idJson } from "../../formats/spec/bugs.ts"
 import { profileIn } from "../../formats/spec/configuration.ts"
-import { buildId } from "../../support/build-id.ts"
 import { describeProfile } from "../print/evidence.ts"
 import { moduleToJson } from "./module-lines.ts"
 import type { SavedTraces } from "./save-traces.ts"
@@ -16,36 +15,45 @@ import type { SavedTraces } from "./save-traces.ts"
  * `bytesPerState` and `learned` also measure the work of a search: they vary with several threads, and in a continued search.
  */
 export function checkToJson(
-  checked: CheckWithUnlistedBug,
+  checked: CheckResult,
   { traceFiles, knownBugFiles }: SavedTraces = { traceFiles: [], knownBugFiles: [] },
   explained: readonly (readonly BugExplanation[])[] = [],
 ) {
-  const { scenario, report, verdict, stopped, seconds, settings, known, checkpoint, workers } = checked
+  const { scenario, report, stopped, seconds, settings, known, checkpoint, workers } = checked
   const { changed = [], met = [], searched, unused } = checked
   const isRandom = report.engine === "random"
   const wholes = new Map(scenario.properties.map((one) => [one.name, parentNameOf(one)]))
   const partOf = (name: string) => wholes.get(name) !== undefined && { partOf: wholes.get(name) }
-  const found = violationsOf(report).map((violation, index) => ({
-    ...violationToJson(violation, traceFiles[index]),
-    ...partOf(violation.property),
-    settings: changed,
-    ...(verdict === "violated" && { knownBugs: (explained[index] ?? []).map(explanationToJson) }),
-  }))
+  const shown = violationsOf(report)
+  function findingToJson({ counterexample, ...finding }: CheckFinding) {
+    if (counterexample === undefined) return finding
+    const { violation, settings: own } = counterexample
+    const index = shown.indexOf(violation)
+    const file = traceFiles[index] ?? knownBugFiles[met.findIndex((hit) => hit.violation === violation)]
+    return {
+      ...finding,
+      ...violationToJson(violation, file),
+      ...partOf(violation.property),
+      settings: own,
+      ...(index >= 0 && { knownBugs: (explained[index] ?? []).map(explanationToJson) }),
+    }
+  }
+  const [reached] = checked.isGoalSearch ? shown : []
   return {
-    verdict,
+    ...toReport(checked),
+    violations: checked.violations.map(findingToJson),
+    tolerated: checked.tolerated.map(({ counterexample: _, ...finding }) => finding),
     engine: report.engine,
     model: scenario.system.name,
     scenario: scenario.file,
     profile: profileIn(scenario.system, scenario.config),
     backing: describeProfile(scenario)[0] ?? null,
-    notes: scenario.notes,
     states: { distinct: report.states.distinct, generated: report.states.generated },
     depth: report.depth,
     runs: isRandom ? report.runs : 0,
     steps: isRandom ? report.steps : 0,
     seconds: Math.round(seconds * 1000) / 1000,
     seed: isRandom ? report.seed : null,
-    build: buildId(),
     strategy: isRandom ? (settings.strategy ?? "swarm") : null,
     workers,
     bytesPerState: isRandom ? null : report.bytesPerState,
@@ -68,15 +76,13 @@ export function checkToJson(
     directedRuns: searched?.report.directedRuns ?? 0,
     unused: unused ?? null,
     newLosses: checked.newLosses,
-    doubts: checked.doubts,
-    knownDefects: met.map(({ id, says, settings, violation }, index) => ({
+    knownBugs: met.map(({ id, says, settings, violation }, index) => ({
       id,
       says,
       settings,
       ...violationToJson(violation, knownBugFiles[index]),
       ...partOf(violation.property),
     })),
-    unlistedBug: checked.unlistedBug?.id,
     allowedLosses: scenario.allowedLosses,
     properties: report.properties.map((one) => ({ ...one, ...partOf(one.name) })),
     coverage: report.coverage,
@@ -86,9 +92,7 @@ export function checkToJson(
         : { states: known.distinct, complete: known.isComplete, share: report.states.distinct / known.distinct },
     checkpoint: checkpoint ?? null,
     bounds: boundsToJson(report.bounds, stopped),
-    violation: verdict === "reached" ? null : (found[0] ?? null),
-    violations: verdict === "reached" ? [] : found,
-    ...(verdict === "reached" && { reached: found[0] }),
+    ...(reached && { reached: { ...violationToJson(reached, traceFiles[0]), settings: changed } }),
   }
 }
 

@@ -1,74 +1,45 @@
 // The lines of a report about expected failures: known bugs, the faults under the scenario's `allowedLosses`, and
 // notices.
 import type { CheckResult } from "../../commands/check/outcome.ts"
-import type { CheckWithUnlistedBug } from "../../commands/check/unlisted-bugs.ts"
 import { isNotice } from "../../engine/index.ts"
 import { isNarrow, isUnbudgeted } from "../../formats/spec/allowed-losses.ts"
-import { profileIn } from "../../formats/spec/configuration.ts"
+import type { Judged } from "../../report/report.ts"
+import { describeRemedies } from "../../report/text.ts"
 import { budgetsIn } from "../../search/clusters/build.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
 import { createStyles, type Io } from "../io.ts"
 import { formatNameList, minorLinesMax, type ReportDetail } from "./name-lines.ts"
 import { formatFileCommand } from "./rerun-command.ts"
 
-/** The known bugs that a check has hit, each with its trace, and the names of the others. `files` are the saved traces. */
+/** The cause of a violation, what helps, and how to accept it. The files of a cluster have no key for that. */
+export function describeRemediesOf({ scenario }: CheckResult, { accept, ...finding }: Judged): readonly string[] {
+  const { cause } = finding
+  if (accept === undefined || cause.kind === "within-guarantee") return describeRemedies(finding)
+  const flag = `--accept ${cause.kind === "known-bug" ? cause.id : cause.loss}`
+  return describeRemedies({ ...finding, accept: scenario.source?.arguments === undefined ? accept : flag })
+}
+
+/** The line that accepts a violation is not wrapped, so that it can be copied. */
+export const formatRemedies = (checked: CheckResult, finding: Judged, io: Io): readonly string[] =>
+  describeRemediesOf(checked, finding).flatMap((text) =>
+    text.startsWith("To accept") ? `  ${text}` : wrapText(text, io.width, "  ", "    "),
+  )
+
+/** The known bugs that a check has hit, each with its trace. `files` are the saved traces. */
 export function formatKnownBugs(
   checked: CheckResult,
   files: readonly string[],
   detail: ReportDetail,
   io: Io,
 ): readonly string[] {
-  const { afterKnownBug } = checked
-  return [
-    ...formatHits(checked, files, detail, io),
-    ...(afterKnownBug ? formatFurtherCheck(checked, afterKnownBug, io) : []),
-  ]
-}
-
-/** The scenario line that lists every known bug of the checked release. */
-function describeListing({ scenario: { system, config } }: CheckResult): string {
-  return profileIn(system, config) === null
-    ? "add `knownDefects: all` to the scenario"
-    : "set `knownDefects: release` in the scenario"
-}
-
-/** Names the known bug that fails a check, unless it is `named` already. If the search has ended there, says how to go on. */
-export function formatUnlistedBug(
-  checked: CheckWithUnlistedBug,
-  { named, strict }: { readonly named: readonly string[]; readonly strict: boolean },
-  io: Io,
-): readonly string[] {
-  const { unlistedBug: bug, afterKnownBug } = checked
-  if (bug === undefined) return []
-  const how = `${strict ? "leave out --strict, and " : ""}${describeListing(checked)}`
-  return [
-    ...(named.includes(bug.id) ? [] : [`Known bug: ${bug.id}. ${bug.says}`]),
-    ...(afterKnownBug
-      ? []
-      : [`The search ended at ${bug.id}. To search beyond all known bugs of the release, ${how}.`]),
-  ].flatMap((text) => wrapText(text, io.width, "  ", "    "))
-}
-
-/** What a check has seen after a known bug that its scenario does not list. */
-function formatFurtherCheck(first: CheckResult, further: CheckResult, io: Io): readonly string[] {
-  const { report, stopped, timings } = further
-  const runs = formatCount(report.engine === "random" ? report.runs : 0, timings ? "timing" : "run")
-  const end = stopped === undefined ? "" : ", until it was stopped"
-  const advice = timings
-    ? ` To leave this property out, add --property "except ${first.report.violation?.property}".`
-    : ` To pass despite known bugs, ${describeListing(first)}.`
-  const text = `The check went on with known bugs fixed in the model, and found no other violation in ${runs}${end}.${advice}`
-  const outcomes = formatAllowedOutcomes(further, "sentences", { ...io, width: io.width - 2 })
-  return [...wrapText(text, io.width, "  "), ...outcomes.map((line) => `  ${line}`)]
-}
-
-function formatHits(checked: CheckResult, files: readonly string[], detail: ReportDetail, io: Io): readonly string[] {
-  const { scenario, met, verdict, afterKnownBug } = checked
+  const { scenario, met, verdict, tolerated } = checked
   if (met === undefined || scenario.knownDefects.length === 0) return []
   const { strong, bad } = createStyles(io)
   const ids = met.map(({ id }) => id)
-  if (verdict === "violated" && files.length === 0)
-    return formatNameList(afterKnownBug ? "Other known bugs hit" : "Known bugs hit earlier", ids, io, undefined, "  ")
+  if (verdict === "violated" && files.length === 0) {
+    const others = tolerated.flatMap(({ cause }) => (cause.kind === "known-bug" ? cause.id : []))
+    return formatNameList("Known bugs that were hit, and do not fail the check", others, io, undefined, "  ")
+  }
   const width = Math.max(...ids.map((id) => id.length))
   const rows = met.map(({ id, violation: { property, length } }, index) => {
     const trace =
@@ -81,7 +52,7 @@ function formatHits(checked: CheckResult, files: readonly string[], detail: Repo
   const isBrief = rows.length === 0 || (detail === "names" && files.length === 0)
   return [
     ...(isBrief ? formatNameList(title, ids, io) : [...wrapText(title, io.width).map(strong), ...rows]),
-    ...formatNameList("Known bugs not hit in this check", notHit, io, minorLinesMax[detail]),
+    ...(detail === "full" ? formatNameList("Known bugs not hit in this check", notHit, io, minorLinesMax[detail]) : []),
   ]
 }
 
@@ -93,7 +64,7 @@ export const allowedLossesOf = ({ scenario: { allowedLosses, config } }: CheckRe
   Object.entries(allowedLosses).filter(([budget]) => budget in budgetsIn(config) || isUnbudgeted(budget))
 
 const skipTitle = "Some properties are not checked after these faults"
-const narrowTitle = "Losses that these faults cause are not violations"
+const narrowTitle = "Losses from these causes are not violations"
 
 /**
  * The faults with an exemption, in two lists. A narrow exemption tolerates only what that fault has cost. Any other

@@ -19,24 +19,28 @@ describe.each([
   ["races", ["--strategy", "races"], "passed"],
   ["exhaustive", ["--engine", "exhaustive", "--set", "nodes=2"], "holds"],
 ])("%s", (name, words, verdict) => {
-  test("lists a known bug with a trace that replays, and continues", () => {
-    const { code, out } = check({}, ...words, "--json", "--trace-dir", join(root, name))
-    const report = JSON.parse(out)
-    expect([code, report.verdict]).toEqual([0, verdict])
-    expect(report.knownDefects).toMatchObject([{ id: "forgotten-epoch", property: "epochs-stay", length: 3 }])
-    const [{ traceFile }] = report.knownDefects
-    expect(run("replay", traceFile).code).toBe(1)
-    expect(run("replay", traceFile, "--set", "rules.restart=keepsEpoch").code).toBe(0)
-  })
+  test.each([[["forgotten-epoch"]], [undefined]])(
+    "goes on after a bug that no release fixes, with a trace that replays: %j",
+    (knownDefects) => {
+      const { code, out } = check({ knownDefects }, ...words, "--json", "--trace-dir", join(root, name))
+      const report = JSON.parse(out)
+      expect([code, report.verdict]).toEqual([0, verdict])
+      expect(report.knownBugs).toMatchObject([{ id: "forgotten-epoch", property: "epochs-stay", length: 3 }])
+      const [{ traceFile }] = report.knownBugs
+      expect(run("replay", traceFile).code).toBe(1)
+      expect(run("replay", traceFile, "--set", "rules.restart=keepsEpoch").code).toBe(0)
+    },
+  )
 
   test.each([
     [{ allowedLosses: {}, config: { budgets: { wipes: 0 } } }, ["--strict"], "epochs-stay"],
     [{ config: { rules: { restart: "keepsEpoch" } } }, ["--strict"], "values-stay"],
+    [{ knownDefects: undefined, failOn: ["forgotten-epoch"] }, [], "epochs-stay"],
     [{}, ["--set", "rules.restart=forgetsEpoch"], "epochs-stay"],
     [{}, ["--set", "rules={restart: forgetsEpoch}"], "epochs-stay"],
   ])("exempts nothing of %j with %j", (keys, more, property) => {
     const { code, out } = check(keys, ...words, ...more, "--json")
-    expect([code, JSON.parse(out).violation.property]).toEqual([1, property])
+    expect([code, JSON.parse(out).violations[0].property]).toEqual([1, property])
   })
 
   test("names a changed rule on which no step depended, and a budget that was never spent", () => {
@@ -52,7 +56,7 @@ describe.each([
 
   test("reports anything else as violated", () => {
     const { code, out } = check({}, ...words, "--set", "rules.acknowledgement=atOnce", "--json")
-    expect([code, JSON.parse(out).violation]).toMatchObject([1, { property: "values-stay", length: 2 }])
+    expect([code, JSON.parse(out).violations[0]]).toMatchObject([1, { property: "values-stay", length: 2 }])
   })
 })
 
@@ -73,7 +77,7 @@ describe.each([
   test("counts a known bug in its first line, and does not say that nothing was violated", async () => {
     expect(await expectCheck(brief, {}, ...words)).toMatchObject({
       code: 0,
-      out: expect.stringContaining("store.yaml, but hit 1 known bug\n"),
+      out: expect.stringContaining("store.yaml, apart from 1 known bug that no release fixes\n"),
     })
     expect((await expectCheck(verbose, {}, ...words, "--verbose")).out).not.toContain("none of these runs")
   })
@@ -89,6 +93,15 @@ test("a saved search, which fixes the known bugs from the start, says so and nam
   const words = ["--engine", "exhaustive", "--depth", "6", "--checkpoint", join(root, "fixed.search")]
   const { out } = await expectCheck("transcripts/saved-search.txt", {}, ...words)
   expect(out).toContain("holds-to-bound")
+})
+
+test("a saved search goes on after a bug that its scenario does not list, with the verdict of a new one", () => {
+  const words = ["--engine", "exhaustive", "--set", "nodes=2", "--checkpoint", join(root, "unlisted.search")]
+  for (const _ of ["new", "resumed"]) {
+    const { out, err } = check({ knownDefects: undefined }, ...words, "--json")
+    expect(JSON.parse(out)).toMatchObject({ verdict: "holds", tolerated: [{ because: "unfixed-bug" }] })
+    expect(err).toContain("add: knownBugs: [forgotten-epoch]")
+  }
 })
 
 test("a pass says where the traces of known bugs are", () => {

@@ -2,7 +2,6 @@ import type { BugExplanation } from "../../commands/bugs/explain-violation.ts"
 import type { CheckResult } from "../../commands/check/outcome.ts"
 import { violationsOf } from "../../commands/check/outcome.ts"
 import { isPassingVerdict } from "../../commands/check/results.ts"
-import type { CheckWithUnlistedBug } from "../../commands/check/unlisted-bugs.ts"
 import type { Violation } from "../../engine/index.ts"
 import { toCatalogueBug } from "../../formats/spec/release-bugs.ts"
 import { shortLength } from "../../search/shrink/timing.ts"
@@ -14,7 +13,7 @@ import { formatTraceLines, type TraceDetail } from "../print/violation-lines.ts"
 import { formatClusterLines } from "./cluster-lines.ts"
 import { formatUnusedLines } from "./coverage-lines.ts"
 import { formatDetails } from "./details.ts"
-import { formatAllowedLossLines, formatKnownBugs, formatUnlistedBug } from "./known-bug-lines.ts"
+import { formatAllowedLossLines, formatKnownBugs, formatRemedies } from "./known-bug-lines.ts"
 import { explainVerdict, listLeadsTo } from "./meaning.ts"
 import { describeCause } from "./module-lines.ts"
 import { formatNameList, type ReportDetail } from "./name-lines.ts"
@@ -45,7 +44,7 @@ import {
  * for each violation, the known bugs that explain it.
  */
 export function formatCheckReport(
-  checked: CheckWithUnlistedBug,
+  checked: CheckResult,
   saved: SavedTraces,
   explained: Explained,
   request: ReportOptions,
@@ -68,7 +67,7 @@ type Explained = readonly (readonly BugExplanation[])[]
 type ReportOptions = RerunOptions & Pick<CheckRequest, "shown" | "verbose" | "scenarios" | "reports">
 
 function formatReportLines(
-  checked: CheckWithUnlistedBug,
+  checked: CheckResult,
   { traceFiles, knownBugFiles }: SavedTraces,
   explained: Explained,
   { detail, ...request }: ReportOptions & { readonly detail: ReportDetail },
@@ -88,14 +87,17 @@ function formatReportLines(
       ...formatViolationLines(checked, violation, request.shown, io),
       ...describeCause(checked, violation).flatMap((note) => wrapText(note, io.width, "  ")),
       ...formatExplanationLines(explained[index] ?? [], io),
-      ...(checked.unlistedBug !== undefined && violation === checked.report.violation
-        ? formatUnlistedBug(
-            checked,
-            { named: (explained[index] ?? []).map(({ bug }) => bug.id), strict: request.strict },
-            io,
-          )
-        : formatKnownBugHint(checked, explained[index] ?? [], io)),
+      ...checked.violations
+        .filter(({ counterexample }) => counterexample?.violation === violation)
+        .flatMap((finding) => formatRemedies(checked, finding, io)),
     ]),
+    ...checked.violations
+      .filter(({ counterexample }) => violations.every((one) => one !== counterexample?.violation))
+      .flatMap((finding) => [
+        "",
+        ...wrapText(`In another run, ${finding.says}.`, io.width),
+        ...formatRemedies(checked, finding, io),
+      ]),
     ...(isViolated ? ["", ...formatOtherProperties(checked), ...formatSizeLines(checked, io)] : []),
     ...(isDetailed ? formatDetails(checked, io) : []),
     ...(isDetailed || isViolated ? [] : formatOverviewLines(checked, detail, io)),
@@ -140,12 +142,8 @@ function formatPassEnding(checked: CheckResult, request: ReportOptions, io: Io):
 }
 
 /** The commands that search further. */
-function formatNextCommands(checked: CheckWithUnlistedBug, request: RerunOptions, io: Io): readonly string[] {
-  // If the search has ended at an unlisted bug, "Skip it" repeats the check with the rule choices that fix that bug.
-  const fixes = checked.afterKnownBug ? [] : (checked.unlistedBug?.correction ?? [])
-  const withFixes = { ...request, overrides: [...request.overrides, ...fixes] }
+function formatNextCommands(checked: CheckResult, request: RerunOptions, io: Io): readonly string[] {
   return [
-    ...(fixes.length > 0 ? [`Skip it:   ${formatRerunCommand(checked, withFixes, io.program)}`] : []),
     ...(isSearchable(checked) || needsSearch(checked)
       ? [`Prove it:  ${formatSearchCommand(checked, request, io.program)}`]
       : []),
@@ -162,13 +160,13 @@ function formatShardLines({ shard }: RerunOptions, io: Io): readonly string[] {
 }
 
 function formatViolationLines(
-  { scenario: { model }, properties, verdict }: CheckResult,
+  { scenario: { model }, properties, isGoalSearch }: CheckResult,
   violation: Violation,
   shown: TraceDetail,
   io: Io,
 ): readonly string[] {
   const says = properties.find(({ name }) => name === violation.property)?.says
-  const isBroken = verdict !== "reached"
+  const isBroken = !isGoalSearch
   return [
     ...wrapText(says ?? violation.property, io.width).map(createStyles(io).strong),
     ...formatTraceLines({ ...violation, model, isBroken }, shown, io),
@@ -182,7 +180,7 @@ function formatViolationLines(
 }
 
 /** The known bugs behind a violation: the first two in a sentence each, and the IDs of the others. */
-export function formatExplanationLines(explained: readonly BugExplanation[], io: Io): readonly string[] {
+function formatExplanationLines(explained: readonly BugExplanation[], io: Io): readonly string[] {
   const more = explained.slice(2).map(({ bug }) => bug.id)
   return [
     ...explained
@@ -199,25 +197,6 @@ export function formatExplanationLines(explained: readonly BugExplanation[], io:
       ? []
       : wrapText(`Known bugs that explain it too: ${more.join(", ")}`, io.width, "  ", "    ")),
   ]
-}
-
-/** The author of a module wants to search beyond the bugs of the release, and may not know how. */
-function formatKnownBugHint(
-  { scenario }: CheckResult,
-  explained: readonly BugExplanation[],
-  io: Io,
-): readonly string[] {
-  const { system, knownDefects, unexcusedDefects = [] } = scenario
-  const isUnlisted =
-    knownDefects.length + unexcusedDefects.length === 0 && explained.some(({ bug }) => bug.mended !== undefined)
-  return system.extension !== undefined && isUnlisted
-    ? wrapText(
-        "To search beyond the known bugs of the release, add `knownDefects: all` to the scenario.",
-        io.width,
-        "  ",
-        "    ",
-      )
-    : []
 }
 
 /** How many steps violate the property, and whether fewer can. */
@@ -252,8 +231,9 @@ const needsSearch = ({ verdict, report }: CheckResult): boolean =>
   verdict === "undecided" && report.engine === "random" && listLeadsTo(report, "undecided").length > 0
 
 /** Whether to suggest an exhaustive search after random runs have passed. */
-const isSearchable = ({ verdict, report, scenario }: CheckResult): boolean =>
+const isSearchable = ({ verdict, report, scenario, isGoalSearch }: CheckResult): boolean =>
   verdict === "passed" &&
+  !isGoalSearch &&
   scenario.variations.length === 0 &&
   report.engine === "random" &&
   report.states.distinct < newStateShareMax * report.steps

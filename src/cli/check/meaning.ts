@@ -6,7 +6,7 @@ import { skipsAlternatives } from "../../commands/check/unused.ts"
 import type { Report, Verdict } from "../../engine/index.ts"
 import { formatCount, formatList } from "../../support/text.ts"
 import { allowedLossesOf } from "./known-bug-lines.ts"
-import { describeInconclusive } from "./module-lines.ts"
+import { describeDoubts, describeInconclusive } from "./module-lines.ts"
 
 const unreachable = "Unreached: every reachable state was visited, and no step leads to the goal."
 
@@ -37,7 +37,6 @@ function describeVerdict(checked: CheckResult): string {
     "holds-to-bound": `Holds up to the bound that you set${onceFixed}: every state within the bound was visited, and ${noneViolates}. Nothing is known about the states beyond it.`,
     passed: `Passed: ${ofRuns}. This is not a proof: more runs, or another seed, may still find a violation.`,
     violated: "Violated: these steps violate a property.",
-    reached: "Reached: these steps lead to the goal.",
     undecided: `Undecided: ${noViolation}, but the check ended too early to decide. Try smaller sizes or higher limits.`,
     unreached: `Unreached: ${noViolation}, but ${describeMissedGoals(report)}, so this is not a pass. ${searchFurther}`,
   }
@@ -55,7 +54,7 @@ function describeWithCaveats(checked: CheckResult): string {
   const { verdict, met = [] } = checked
   const { assumes } = checked.scenario.system
   const them = met.length === 1 ? "it" : "them"
-  const knownBugs = `The check hit ${formatCount(met.length, "known bug")} that the real system still has. To fail on ${them}, add --strict.`
+  const knownBugs = `The check hit ${formatCount(met.length, "known bug")} that this release has. To fail on ${them}, add --strict.`
   return [
     describeVerdict(checked),
     ...(met.length > 0 ? [knownBugs] : []),
@@ -88,6 +87,7 @@ function explainOpenLeadsTo({ report, verdict }: CheckResult): string | undefine
 /** Explains a verdict, with the depth that an unfinished search has proved, and the probability of a hash collision. */
 export function explainVerdict(checked: CheckResult): string {
   const { verdict, report, isGoalSearch } = checked
+  if (checked.doubts[0]?.kind === "guess") return describeDoubts(checked) ?? ""
   if (isGoalSearch && report.verdict === "holds") return unreachable
   if (isGoalSearch && verdict === "unreached") return notFound
   const inconclusive = isGoalSearch ? undefined : (explainOpenLeadsTo(checked) ?? describeInconclusive(checked))

@@ -6,7 +6,6 @@ import { needsReplacedRules } from "../../commands/check/replaced-rules.ts"
 import type { Violation } from "../../engine/index.ts"
 import { addedActions, replacedRules } from "../../formats/spec/extension.ts"
 import { describeShortfall } from "../../search/changed-rules.ts"
-import { describeDoubt } from "../../search/doubts.ts"
 import { formatCount, formatList, formatNumber } from "../../support/text.ts"
 
 /** What a check did with the user's properties, and with each rule that `--module` or `--set` changed. */
@@ -98,10 +97,11 @@ export function describeInconclusive(checked: CheckResult): string | undefined {
 }
 
 /** The first doubt, and each written value that no run had. */
-function describeDoubts({ verdict, doubts }: CheckResult): string | undefined {
-  const shown = doubts.filter(({ kind }, index) => index === 0 || kind === "unusedValue")
+export function describeDoubts({ verdict, doubts }: CheckResult): string | undefined {
+  const shown = doubts.filter(({ kind }, index) => (index === 0 && kind !== "stopped") || kind === "unusedValue")
   if (verdict !== "undecided" || shown.length === 0) return undefined
-  return `Undecided: nothing was violated, but ${shown.map(describeDoubt).join(". Also, ")}.`
+  const lead = shown[0]?.kind === "guess" ? "" : "nothing was violated, but "
+  return `Undecided: ${lead}${shown.map(({ says }) => says).join(". Also, ")}.`
 }
 
 function describeRareRules({ searched }: CheckResult): string | undefined {

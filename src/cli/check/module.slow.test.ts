@@ -27,7 +27,7 @@ describe.each(["--strategy=mixed", "--strategy=events", "--engine=exhaustive"])(
 
 test.each(["unsafe", "invariant"] as const)("the trace of %s replays only with its module", async (name) => {
   const { scenario, module, found } = moduleProject(modules[name])
-  const { traceFile } = (await json("check", scenario, "--module", module, "--trace-dir", found)).violation
+  const { traceFile } = (await json("check", scenario, "--module", module, "--trace-dir", found)).violations[0]
   expect(readFileSync(traceFile, "utf8")).toContain(`replay ${traceFile} --module ${module}`)
   expect(await run("replay", traceFile, "--module", module, "--shrink")).toMatchObject({ code: 1 })
 

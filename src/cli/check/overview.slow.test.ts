@@ -16,13 +16,14 @@ const exhaustively = ["--engine", "exhaustive"]
 describe("two clients that compete for a lock", () => {
   const locking = { servers: 1, clients: 2, attachedTo: 1, budgets: { locks: 2 } }
 
-  test("violate its property if a session expires, in a short report", async () => {
+  test("fail a strict check if a session expires, in a short report", async () => {
     const { code, out } = await expectTranscript("transcripts/expired-lock.txt", [
       "check",
       save("zookeeper", locking),
       ...exhaustively,
       "--set",
       "budgets.sessionExpiries=1",
+      "--strict",
     ])
     expect([code, out]).toEqual([1, expect.stringContaining("Violated: one-client-holds-the-lock")])
     expect(out).not.toContain("servers-agree")

@@ -28,7 +28,7 @@ test.each(["--strategy=mixed", "--strategy=swarm", "--engine=exhaustive"])(
       expect(stderr).not.toContain("note:")
       return JSON.parse(stdout)
     }
-    expect(check(5)).toMatchObject({ verdict: "violated", violation: { length: 3 } })
+    expect(check(5)).toMatchObject({ verdict: "violated", violations: [{ length: 3 }] })
     expect(check(6)).toMatchObject({ verdict: how.includes("exhaustive") ? "holds" : "passed" })
   },
 )
@@ -140,7 +140,7 @@ test("--set changes the settings of the model and its properties, in all threads
     spawnCommand("check", "--module", module, "--engine=exhaustive", "--workers=2", ...more)
   expect(check().json).toMatchObject({ verdict: "holds", states: { distinct: 4 } })
   expect(check("--set=size=9", "--set=limit=9").json).toMatchObject({ verdict: "holds", states: { distinct: 10 } })
-  expect(check("--set=size=9", "--set=limit=6", "--trace-dir", found).json.violation).toMatchObject({
+  expect(check("--set=size=9", "--set=limit=6", "--trace-dir", found).json.violations[0]).toMatchObject({
     where: { count: 7 },
   })
   expect(spawnCommand("replay", join(found, "small.yaml"), "--module", module).code).toBe(1)

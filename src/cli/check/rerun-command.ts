@@ -6,6 +6,7 @@ import type { CheckRequest } from "./run-options.ts"
 export type RerunOptions = Pick<
   CheckRequest,
   | "overrides"
+  | "accept"
   | "properties"
   | "goal"
   | "run"
@@ -65,7 +66,7 @@ export function formatContinueCommand(
 
 function formatCheckCommand(
   { scenario, report }: CheckResult,
-  { overrides, properties = [], goal, search, deadlock, strict }: RerunOptions,
+  { overrides, accept, properties = [], goal, search, deadlock, strict }: RerunOptions,
   program: string,
   { engine, runs, depth, strategy, maxStates }: RerunOptions["run"],
   more: Options,
@@ -83,6 +84,7 @@ function formatCheckCommand(
     ["seed", report.engine === "random" && engine !== "exhaustive" ? report.seed : undefined],
     ...overrides.map(({ text }) => ["set", text] as const),
     ...properties.map((name) => ["property", name] as const),
+    ...accept.map((name) => ["accept", name] as const),
     ["goal", goal],
     ...more,
   ]

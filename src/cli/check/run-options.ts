@@ -13,10 +13,11 @@ import {
   parseSeed,
   parseShard,
   parseWholeNumber,
+  reportOptions,
 } from "../input/arguments.ts"
 import { moduleOption, parseModuleOption } from "../input/module.ts"
 import { parseSetOptions } from "../input/set-options.ts"
-import { checkPageFile } from "../print/page-file.ts"
+import { checkOutputFiles } from "../print/output-files.ts"
 import { parseOutputFormat, pictureOptions, type TraceOutputFormat } from "../print/picture-options.ts"
 import { parseTraceDetail, type TraceDetail, traceOptions } from "../print/violation-lines.ts"
 
@@ -27,12 +28,15 @@ export const mergeOptions = {
   "trace-dir": { type: "string" },
   ...traceOptions,
   ...pictureOptions,
+  ...reportOptions,
 } as const
 
 /** The options of `check`. */
-const checkOptions = {
+export const checkOptions = {
   engine: { type: "string" },
   set: { type: "string", multiple: true },
+  kafka: { type: "string" },
+  accept: { type: "string", multiple: true },
   property: { type: "string", multiple: true },
   goal: { type: "string" },
   runs: { type: "string" },
@@ -61,6 +65,8 @@ export interface CheckRequest extends CheckOptions {
   /** For `merge`: the shard reports on its command line. */
   readonly reports?: readonly string[]
   readonly overrides: readonly Override[]
+  /** For the files of a cluster: keys of `allowedLosses`, and ids of known bugs. */
+  readonly accept: readonly string[]
   /** The file with the user's code. */
   readonly module: string | undefined
   readonly traceDir: string | undefined
@@ -69,6 +75,7 @@ export interface CheckRequest extends CheckOptions {
   readonly form: TraceOutputFormat
   /** The file for a page about the violations. */
   readonly html: string | undefined
+  readonly junit: string | undefined
   readonly shown: TraceDetail
   /** Whether to print each property and all that was covered. */
   readonly verbose: boolean
@@ -93,9 +100,12 @@ export function parseCheckRequest(args: readonly string[]): CheckRequest | "help
     )
   const engine = parseOneOf("engine", values.engine, ["random", "exhaustive"])
   const strategy = parseOneOf("strategy", values.strategy, checkStrategies)
+  checkOutputFiles(values)
+  const ofRelease = values.kafka === undefined ? [] : [`kafka.profile=${values.kafka}`]
   return {
     scenarios: positionals.length === 0 && values.module === undefined ? ["default"] : positionals,
-    overrides: parseSetOptions(values.set, args),
+    overrides: parseSetOptions([...ofRelease, ...(values.set ?? [])], args),
+    accept: parseNames(values.accept) ?? [],
     properties: parseNames(values.property),
     module: parseModuleOption(values.module),
     goal: values.goal,
@@ -119,7 +129,8 @@ export function parseCheckRequest(args: readonly string[]): CheckRequest | "help
     strict: values.strict === true,
     json: values.json === true,
     form: parseOutputFormat(values),
-    html: checkPageFile(values.html),
+    html: values.html,
+    junit: values.junit,
     shown: parseTraceDetail(values),
     verbose: values.verbose === true,
     search: {

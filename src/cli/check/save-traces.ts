@@ -6,8 +6,8 @@ import type { TraceData } from "../../formats/trace/trace.ts"
 import { traceOf } from "../../formats/trace/violation.ts"
 import { saveTrace } from "../../formats/trace/write.ts"
 import { formatCommandLine } from "../../support/command-line.ts"
-import { QuorateError } from "../../support/errors.ts"
 import type { Io } from "../io.ts"
+import { attemptOutput } from "../print/output-files.ts"
 import type { CheckRequest } from "./run-options.ts"
 
 /** The files of the violations and of the known bugs, in their order. */
@@ -29,16 +29,13 @@ export function saveTraces(
   if (traceDir === undefined) return saved
   const save = (trace: TraceData, folder: string): string =>
     saveTrace(trace, folder, (path) => formatCommandLine(io.program, ...replayArguments(trace, path)))
-  try {
+  attemptOutput(traceDir, io, () => {
     for (const violation of violationsOf(report))
       saved.traceFiles.push(save(traceOf({ ...scenario, properties }, report, violation), traceDir))
     for (const bug of met)
       saved.knownBugFiles.push(
         save(traceOf({ ...scenario, ...bug }, report, bug.violation), join(traceDir, "known", bug.id)),
       )
-  } catch (error) {
-    if (!(error instanceof QuorateError)) throw error
-    io.err(`${error.message}\nThe result follows; run the check again with another --trace-dir to get the trace`)
-  }
+  })
   return saved
 }

@@ -162,12 +162,18 @@ describe("a saved search of another build", () => {
 
   test("hides no violation of a property that has become stricter", () => {
     saveAs("0123456789ab", 100)
-    expect(JSON.parse(check([stricterJugs]).out)).toMatchObject({ verdict: "violated", violation: { shortest: true } })
+    expect(JSON.parse(check([stricterJugs]).out)).toMatchObject({
+      verdict: "violated",
+      violations: [{ shortest: true }],
+    })
   })
 
   test("does not call a counterexample the shortest, because a saved state may violate the property too", () => {
     saveAs("0123456789ab", 3)
-    expect(JSON.parse(check([stricterJugs]).out)).toMatchObject({ verdict: "violated", violation: { shortest: null } })
+    expect(JSON.parse(check([stricterJugs]).out)).toMatchObject({
+      verdict: "violated",
+      violations: [{ shortest: null }],
+    })
   })
 
   test("begins again if its counterexample is none in this build", () => {

@@ -1,35 +1,59 @@
 // The parts that the reports of `check` share: the verdict line, the notes, the size of the search, and the limits
 // ("bounds") that cut it short.
+
 import type { CheckResult } from "../../commands/check/outcome.ts"
 import { isPassingVerdict, listCheckedProperties } from "../../commands/check/results.ts"
 import type { CheckpointStatus } from "../../commands/check/saved-search.ts"
 import type { BoundHit } from "../../engine/index.ts"
+import { markOf } from "../../report/decide.ts"
+import { describeBounds, formatHeadline } from "../../report/text.ts"
 import { formatBuild } from "../../support/build-id.ts"
-import { formatCount, formatNumber, wrapText } from "../../support/text.ts"
+import { formatCount, formatList, formatNumber, wrapText } from "../../support/text.ts"
 import { createStyles, type Io } from "../io.ts"
 import { describeProfile } from "../print/evidence.ts"
 import { describeChanges, describeOwnViolations } from "./module-lines.ts"
 
 /** The first line of every report. */
-export function formatVerdictLine(
-  { scenario, verdict, met = [] }: CheckResult,
-  io: Pick<Io, "hasColour" | "seal">,
-): string {
-  const paint = createStyles(io)
-  const mark = isPassingVerdict(verdict) ? paint.good("✓") : paint.bad("✗")
-  const except = met.length === 0 || verdict === "violated" ? "" : `, but hit ${formatCount(met.length, "known bug")}`
-  return `${mark} ${paint.strong(verdict)}: ${scenario.file}${except}`
+export function formatVerdictLine(checked: CheckResult, io: Pick<Io, "hasColour" | "seal">): string {
+  const { scenario, verdict, outcome, report } = checked
+  const { good, bad, strong } = createStyles(io)
+  const mark = markOf(verdict)
+  const says = outcome === "reached" ? `${scenario.file} reaches ${report.violation?.property}` : scenario.file
+  const painted = `${mark === "✓" ? good(mark) : bad(mark)} ${strong(verdict)}`
+  // The general scenarios list the bugs that no release fixes, and their passes count those all the same.
+  const tolerated = checked.tolerated.map((one) =>
+    one.cause.kind === "known-bug" && one.cause.fixedIn === undefined && !one.isInternal
+      ? { ...one, because: "unfixed-bug" as const }
+      : one,
+  )
+  return formatHeadline({ verdict, tolerated }, says).replace(`${mark} ${verdict}`, painted)
 }
 
 /** These lines follow the verdict. */
 export const formatOwnViolations = (checked: CheckResult, io: Io): readonly string[] =>
   describeOwnViolations(checked).flatMap((text) => wrapText(`! ${text}`, io.width, "  ", "    "))
 
+/** A bug that a later release fixes usually fails a check, so a pass says why it did not. */
+function describeHarmlessBugs({ tolerated }: CheckResult): readonly string[] {
+  const ids = tolerated.flatMap(({ because, cause }) =>
+    because === "internal" && cause.kind === "known-bug" && cause.fixedIn !== undefined ? cause.id : [],
+  )
+  const which = formatList([...new Set(ids)])
+  return ids.length === 0
+    ? []
+    : [
+        `A later release fixes ${which}. That fails no check here: only internal properties were violated, and no client was harmed.`,
+      ]
+}
+
 /** The release whose rules apply, and notes on the scenario's settings. */
 export const formatNoteLines = (checked: CheckResult, io: Io): readonly string[] =>
-  [...describeProfile(checked.scenario), ...checked.scenario.notes, ...describeChanges(checked)].flatMap((note) =>
-    wrapText(note, io.width, "  "),
-  )
+  [
+    ...describeProfile(checked.scenario),
+    ...checked.notes,
+    ...(markOf(checked.verdict) === "✓" ? [...describeBounds(checked), ...describeHarmlessBugs(checked)] : []),
+    ...describeChanges(checked),
+  ].flatMap((note) => wrapText(note, io.width, "  "))
 
 /** The verdict, the scenario and its settings. */
 export function formatHeadLines(checked: CheckResult, io: Io): readonly string[] {

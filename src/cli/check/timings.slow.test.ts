@@ -1,10 +1,11 @@
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
+import { recommended } from "../../../test/helpers/incidents.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { expectTranscript } from "../../../test/helpers/transcript.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
-const save = (incident: object) => fileIn(toyRoot(), "incident.yaml", JSON.stringify(incident))
+const save = (incident: object) => fileIn(toyRoot(), "incident.yaml", JSON.stringify(recommended(incident)))
 const run = (command: string, incident: object, ...words: string[]) =>
   quorate(packageRoot, [command, save(incident), ...words], { width: 200 }, undefined, systems)
 
@@ -14,8 +15,8 @@ test("an incident that loses nothing in a settled cluster loses a record with ac
   const incident = { model: "kraft", config: { kafka }, leader: 1, events: ["write acks=1", "crash 1"] }
   expect(run("replay", incident).out).not.toContain("Lost:")
   const { code, out } = run("check", incident, "--runs", "40")
-  expect([code, out]).toEqual([0, expect.stringContaining("! A record acknowledged with acks=1 is lost")])
-  expect(run("check", incident, "--goal", "a-record-with-acks-1-is-lost").out).toContain("✓ reached")
+  expect([code, out]).toEqual([1, expect.stringMatching(/^✗ violated: in another timing of .*, r1 is lost/)])
+  expect(run("check", incident, "--goal", "a-record-with-acks-1-is-lost").out).toMatch(/^✓ passed: .* reaches the goal/)
 })
 
 test("the timing of KIP-101 is found from its events alone, and does no harm with its fix", () => {
@@ -23,7 +24,7 @@ test("the timing of KIP-101 is found from its events alone, and does no harm wit
   const incident = { model: "cluster", config, leader: 1, events: ["write", "move orders 2"] }
   const only = ["--property", "in-sync-replicas-hold-acknowledged-records", "--runs", "100"]
   expect(run("replay", incident).code).toBe(0)
-  expect(run("check", incident, ...only)).toMatchObject({ code: 1, out: expect.stringContaining("Known bug: KIP-101") })
+  expect(run("check", incident, ...only)).toMatchObject({ code: 1, out: expect.stringContaining("Known bug KIP-101") })
   expect(run("check", incident, ...only, "--set", "kafka.truncation=fetch").code).toBe(0)
 })
 
@@ -61,13 +62,13 @@ test("an event that changes nothing in the settled run is in the other timings, 
 test.each([
   [["write", "crash 2"], "✓ passed", "transcripts/timing-passes.txt"],
   [["write", "crash 2", "crash 1"], "✓ passed", "transcripts/timing-same-outage.txt"],
-  [[["write acks=1", "crash 1"]], "- allowed-loss", "transcripts/timing-same-loss.txt"],
-  [["write acks=1", "crash 1"], "! worse", "transcripts/timing-loses-more.txt"],
-  [["crash 2", "write", "restart 2", "crash 1"], "! worse", "transcripts/timing-new-outage.txt"],
+  [[["write acks=1", "crash 1"]], "✗ violated", "transcripts/timing-same-loss.txt"],
+  [["write acks=1", "crash 1"], "✗ violated", "transcripts/timing-loses-more.txt"],
+  [["crash 2", "write", "restart 2", "crash 1"], "✓ passed", "transcripts/timing-new-outage.txt"],
 ] as const)("the first line answers whether %j can end worse", async (events, verdict, transcript) => {
   const file = save({ model: "kraft", config: { kafka }, events })
   const { code, out } = await expectTranscript(transcript, ["check", file, "--runs", "20"])
-  expect([code, out.split(":")[0]]).toEqual([0, verdict])
+  expect([code, out.split(":")[0]]).toEqual([verdict === "✓ passed" ? 0 : 1, verdict])
 })
 
 test("the settled run gets the advice of replay", () => {

@@ -1,7 +1,7 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { fileIn, quorate, toyDemonstration } from "../../../test/helpers/toy-io.ts"
-import { store, storeRoot, storeText } from "../../../test/helpers/toys/toy-store.ts"
+import { store, storeRoot } from "../../../test/helpers/toys/toy-store.ts"
 import { expectTranscript } from "../../../test/helpers/transcript.ts"
 
 const root = storeRoot()
@@ -10,9 +10,13 @@ const on = (action: string, node: number) => ({ action, choice: { node } })
 const write = { action: "Write", choice: {} }
 const settledWrite = [write, on("Copy", 1), on("Copy", 2), { action: "Acknowledge", choice: {} }]
 
-function checkCommand(steps: readonly object[], rules: object, ...words: string[]): readonly string[] {
+function checkCommand(
+  steps: readonly object[],
+  { knownBugs, ...rules }: Readonly<Record<string, unknown>>,
+  ...words: string[]
+): readonly string[] {
   const config = { nodes: 2, rules, budgets: { writes: 2, crashes: 2, elections: 2, wipes: 2 } }
-  const trace = { property: "epochs-stay", model: "store", config, steps }
+  const trace = { property: "epochs-stay", model: "store", config, steps, knownBugs }
   return ["check", fileIn(root, "trace.yaml", JSON.stringify(trace)), "--runs", "60", ...words]
 }
 
@@ -23,7 +27,7 @@ test("another timing violates another property than the trace's own, with only t
   const steps = [on("Elect", 1), ...settledWrite, on("Crash", 2)]
   const folder = join(root, "found")
   const { code, out } = check(steps, { copying: "toFirstLife" }, "--json", "--trace-dir", folder)
-  const { violation } = JSON.parse(out)
+  const [violation] = JSON.parse(out).violations
   expect([code, violation.property, violation.steps]).toEqual([1, "values-spread", [write, on("Crash", 2)]])
   expect(run("replay", violation.traceFile).code).toBe(1)
   expect(check(steps, {}).code).toBe(0)
@@ -48,11 +52,13 @@ test("a trace that violates its property as it is written does so in the first t
   expect([code, err]).toEqual([1, expect.stringContaining("epochs-stay is violated after 1 timing.")])
 })
 
-test("a violation behind a known bug is found too", () => {
+test("a known bug that violates the trace's property fails, and hides no other violation once it is accepted", () => {
   const steps = [on("Elect", 1), on("Crash", 1), on("Restart", 1), ...settledWrite, on("Wipe", 2)]
-  expect(JSON.parse(check(steps, {}, "--json").out)).toMatchObject({
-    violation: { property: "values-stay" },
-    knownDefects: [{ id: "forgotten-epoch" }],
+  const cause = { kind: "known-bug", id: "forgotten-epoch" }
+  expect(JSON.parse(check(steps, {}, "--json").out).violations).toMatchObject([{ property: "epochs-stay", cause }])
+  expect(JSON.parse(check(steps, { knownBugs: [cause.id] }, "--json").out)).toMatchObject({
+    violations: [{ property: "values-stay" }],
+    tolerated: [{ cause, because: "accepted" }],
   })
 })
 
@@ -66,35 +72,4 @@ test.each(["--engine exhaustive", "--strategy races", "--depth 5", "--shard 1/2"
 
 test("a trace without events is rejected", () => {
   expect(check([], {})).toMatchObject({ code: 64, err: expect.stringContaining("expected a fault or a request") })
-})
-
-function saveUnlisted(budgets: object): string {
-  const text = storeText({ knownDefects: undefined, allowedLosses: {}, otherBudgets: 0, config: { budgets } })
-  return fileIn(root, "store.yaml", text)
-}
-
-const unlisted = (budgets: object, ...words: string[]) => run("check", saveUnlisted(budgets), ...words)
-
-test("a known bug that a scenario does not list still fails its check, which goes on", async () => {
-  const { code, out } = await expectTranscript(
-    "transcripts/unlisted-bug.txt",
-    ["check", saveUnlisted({ elections: 1, crashes: 1 })],
-    inStore,
-  )
-  expect([code, out]).toEqual([1, expect.stringContaining("Violated: epochs-stay, in 3 steps")])
-  expect(out).toContain("went on")
-  expect(unlisted({ elections: 1, crashes: 1 }, "--strict").out).not.toContain("went on")
-  expect(unlisted({ elections: 1, crashes: 1 }, "--property", "epochs-stay").out).not.toContain("went on")
-})
-
-test("a loss is reported although such a bug comes first", () => {
-  const budgets = { elections: 6, crashes: 6, writes: 1, wipes: 1 }
-  const reportOf = (...words: string[]) => JSON.parse(unlisted(budgets, "--json", ...words).out)
-  const seeds = Array.from({ length: 20 }, (_, seed) => `${seed}`)
-  const seed = seeds.find((one) => reportOf("--strict", "--seed", one).violation.property === "epochs-stay")
-  expect(reportOf("--seed", `${seed}`)).toMatchObject({
-    verdict: "violated",
-    violation: { property: "values-stay" },
-    knownDefects: [{ id: "forgotten-epoch", property: "epochs-stay", length: 3 }],
-  })
 })

@@ -1,30 +1,28 @@
 import { isNone } from "../../commands/check/options.ts"
-import { type LoadedTrace, loadTrace } from "../../commands/replay/load.ts"
+import type { Candidates } from "../../commands/replay/guesses.ts"
+import { loadReplay } from "../../commands/replay/replay.ts"
+import { describeEarlyEnd } from "../../incidents/result/ending-text.ts"
 import { formatCommandLine } from "../../support/command-line.ts"
 import { QuorateError } from "../../support/errors.ts"
 import type { CommandContext } from "../context.ts"
 import { readTraceDocument } from "../input/trace-file.ts"
 import { showEventProgress } from "../print/event-progress.ts"
-import { describeEarlyEnd } from "../print/incident-timeline.ts"
 import type { CheckRequest } from "./run-options.ts"
 
 /** Reads the trace or the incident whose events a check tries in other timings. */
-export function loadTraceToCheck(given: string, request: CheckRequest, context: CommandContext): LoadedTrace {
+export function loadTraceToCheck(given: string, request: CheckRequest, context: CommandContext): Candidates {
   const { systems, root, incidents, io } = context
   refuseScenarioOptions(given, request)
   const { overrides } = request
-  const trace = loadTrace(readTraceDocument(given, context, overrides), systems, {
-    overrides,
-    root,
-    incidents,
-    onEvent: showEventProgress(io),
-  })
+  const options = { systems, overrides, root, incidents, onEvent: showEventProgress(io) }
+  const candidates = loadReplay(readTraceDocument(given, context, overrides), options)
   io.status("")
-  if (!trace.incident?.isCutShort) return trace
+  const { incident } = candidates[0].trace
+  if (!incident?.isCutShort) return candidates
   const replay = formatCommandLine(io.program, "replay", given)
   throw new QuorateError(
     "BAD_TRACE",
-    `${given}: ${describeEarlyEnd(trace.incident)}\nTo see the cluster at that point:\n  ${replay}`,
+    `${given}: ${describeEarlyEnd(incident)}\nTo see the cluster at that point:\n  ${replay}`,
   )
 }
 

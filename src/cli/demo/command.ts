@@ -54,8 +54,10 @@ export function demo(args: readonly string[], context: CommandContext): number {
   if (values.json === true)
     throw new QuorateError("USAGE", "demo: --json is for check and replay; the demo is for people")
   const { scenario, current, former, about, title, story, mistake } = demonstration
-  const section = (heading: string, lines: readonly string[]): void => {
-    for (const line of ["", createStyles(io).strong(heading), ...lines]) io.out(line)
+  const section = (heading: string, lines: readonly string[], isExpected = true): void => {
+    // The demo's violations are intended, so it keeps ✗ for a demo that fails.
+    const marked = isExpected ? lines.map((line) => line.replace("✗", "!")) : lines
+    for (const line of ["", createStyles(io).strong(heading), ...marked]) io.out(line)
   }
 
   for (const line of wrapText(introduction, io.width)) io.out(line)
@@ -69,7 +71,7 @@ export function demo(args: readonly string[], context: CommandContext): number {
   )
   const sound = runCheck([scenario, "--set", current], context)
   if (sound.stopped === "interrupted") return exitInterrupted
-  section(`3. ${about}: every state of a small scenario`, formatResultLines(sound, io))
+  section(`3. ${about}: every state of a small scenario`, formatResultLines(sound, io), false)
   const broken = runCheck([scenario, "--set", former], context)
   if (broken.stopped === "interrupted") return exitInterrupted
   section(`4. ${title}`, [...wrapText(story, io.width, "  "), ...formatResultLines(broken, io)])
@@ -82,7 +84,7 @@ export function demo(args: readonly string[], context: CommandContext): number {
   }
   section("What to type next", formatNextLines(context))
   if (exitCodes[sound.verdict] !== 0) return exitCodes[sound.verdict]
-  return isHarmless ? 0 : exitCodes.undecided
+  return isHarmless ? 0 : violation === undefined ? exitCodes.undecided : exitCodes.violated
 }
 
 /** Runs `check` with these words. */
@@ -116,7 +118,7 @@ function showFixedReplay(
   sound: CheckResult,
   { scenario, report, properties }: CheckResult,
   violation: Violation,
-  section: (heading: string, lines: readonly string[]) => void,
+  section: (heading: string, lines: readonly string[], isExpected: boolean) => void,
   io: Io,
 ): boolean {
   const { model, config } = sound.scenario
@@ -137,10 +139,14 @@ function showFixedReplay(
     overrides: [{ text: "", path: [], value: "" }],
   })
   const isHarmless = judgement.kind === "fixed"
-  section("5. The same steps with the current rule", [
-    ...formatTraceLines({ ...violation, model, isBroken: !isHarmless }, timelineOnly, io),
-    `  ${isHarmless ? "✓ The property holds." : "✗ The property is violated here too."}`,
-  ])
+  section(
+    "5. The same steps with the current rule",
+    [
+      ...formatTraceLines({ ...violation, model, isBroken: !isHarmless }, timelineOnly, io),
+      `  ${isHarmless ? "✓ The property holds." : "✗ The property is violated here too."}`,
+    ],
+    false,
+  )
   return isHarmless
 }
 

@@ -14,6 +14,9 @@ export const commonOptions = {
   verbose: { type: "boolean" },
 } as const satisfies OptionDefinitions
 
+/** The options of every command that gives a verdict. */
+export const reportOptions = { junit: { type: "string" } } as const satisfies OptionDefinitions
+
 /** The parsed words after a command. */
 type Parsed<T extends OptionDefinitions> = ReturnType<
   typeof parseArgs<{ args: string[]; options: typeof commonOptions & T; allowPositionals: true; strict: true }>

@@ -1,8 +1,10 @@
 // `check` takes scenarios, traces and the files of a real cluster, such as a Compose file or a server.properties. This
 // file tells the last kind from the others by their content.
+
 import { existsSync, readFileSync, statSync } from "node:fs"
 import { listScenarioNames } from "../../formats/spec/find-scenario.ts"
 import { scenarioSchema } from "../../formats/spec/scenario-schema.ts"
+import { findKind } from "../../formats/stored/file-kind.ts"
 import { isRecord } from "../../support/collections.ts"
 import { readDocument } from "../../support/yaml/document.ts"
 
@@ -47,7 +49,7 @@ function hasOwnKeys(file: string): boolean {
     const { data } = readDocument(file)
     const keys = isRecord(data) ? Object.keys(data) : []
     const isOwn = (key: string): boolean => key === "cluster" || Object.hasOwn(scenarioSchema.shape, key)
-    return keys.length > 0 && (keys.some((key) => ownKey.test(`${key}:`)) || keys.every(isOwn))
+    return findKind(data) !== undefined || keys.includes("model") || (keys.length > 0 && keys.every(isOwn))
   } catch {
     return false
   }

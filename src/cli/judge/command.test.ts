@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
@@ -12,14 +13,18 @@ const lines = [
   '{"process":1,"type":"invoke","f":"produce","partition":"orders-0","value":"r0"}',
   '{"process":1,"type":"ok","offset":0}',
 ]
-const good = fileIn(root, "good.ndjson", lines.join("\n"))
+const good = fileIn(
+  root,
+  "good.ndjson",
+  [...lines, '{"process":1,"type":"ok","f":"fetch","partition":"orders-0","offset":0,"records":[[0,"r0"]]}'].join("\n"),
+)
 
 test("several histories are judged, and the exit code is that of the worst", () => {
   const { code, out } = judge(good, lost)
   expect(code).toBe(1)
-  expect(out).toMatch(/^✓ allowed: .*good\.ndjson[\s\S]*^✗ violated: .*lost-record\.ndjson[\s\S]*^Line 14: /m)
+  expect(out).toMatch(/^✓ passed: .*good\.ndjson[\s\S]*^✗ violated: .*lost-record\.ndjson[\s\S]*^Line 14: /m)
   expect(JSON.parse(judge("--json", good, lost).out)).toMatchObject({
-    results: [{ verdict: "allowed" }, { verdict: "violated", line: 14 }],
+    results: [{ verdict: "passed" }, { verdict: "violated", violations: [{ line: 14 }] }],
   })
 })
 
@@ -46,6 +51,22 @@ const fetched = (records: readonly unknown[]) => [
   { process: 2, type: "ok", records },
 ]
 
+test("a loss under a weak setting names it, and the printed flag accepts it", () => {
+  const final = { process: 2, type: "ok", f: "fetch", partition: "orders-0", offset: 0, final: true, records: [] }
+  const file = written("weak.ndjson", header("kafka", { minInsyncReplicas: 1 }), ...lines.slice(1), final)
+  const junit = join(root, "weak.xml")
+  const { code, out } = judge(file, "--junit", junit)
+  expect([code, out.replaceAll(/\s+/g, " ")]).toEqual([
+    1,
+    expect.stringMatching(
+      /^✗ violated: .*an acknowledged record is lost\..*does not cover this: with min.insync.replicas=1/,
+    ),
+  ])
+  expect(readFileSync(junit, "utf8")).toContain('failures="1"')
+  const accepted = judge(file, ...(/To accept it, add: (.*)/.exec(out)?.[1]?.split(" ") ?? []))
+  expect([accepted.code, accepted.out]).toEqual([0, expect.stringMatching(/^✓ passed: [^✗]*Accepted: line 4[^✗]*$/)])
+})
+
 test("an option replaces the setting of the header", () => {
   const foreign = (config: object) => written("foreign.ndjson", header("kafka", config), ...fetched([[0, "r7"]]))
   expect(judge(foreign({ otherProducers: null, replicationFactor: "3" })).code).toBe(1)
@@ -65,6 +86,7 @@ test.each([
   [["--sync", "barrier"], /^--sync is for zookeeper, and .* is a history of kafka, which has .*--gaps/],
   [["--gaps", "--no-gaps"], /expected --gaps or --no-gaps, found both/],
   [["--replication-factor", "many"], /config\.replicationFactor: expected a whole number/],
+  [["--accept", "weakAck"], /--accept: expected .*weakAcks/],
   [["--gap"], /did you mean --gaps\?/],
 ])("%j is refused", (options, says) => {
   expect(judge(good, ...options)).toMatchObject({ code: 64, err: expect.stringMatching(says) })

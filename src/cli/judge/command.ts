@@ -1,17 +1,21 @@
 import { judgeHistory } from "../../oracle/history/judge-history.ts"
+import { type AllowedLosses, lossNames } from "../../oracle/history/read/allowed-losses.ts"
 import { historyFormats, historyInFile } from "../../oracle/history/read/history-file.ts"
-import type { HistoryReport } from "../../oracle/history/report.ts"
+import type { HistoryReport, HistoryViolation } from "../../oracle/history/report.ts"
+import type { Judged } from "../../report/report.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
 import type { CommandContext } from "../context.ts"
 import { exitCodes, exitInterrupted, pickWorstExitCode } from "../exit.ts"
-import { parse, parseDuration, parseOneOf } from "../input/arguments.ts"
+import { parse, parseDuration, parseNames, parseOneOf, reportOptions } from "../input/arguments.ts"
 import type { Io } from "../io.ts"
-import { checkPageFile, writePages } from "../print/page-file.ts"
+import { writeJunit } from "../print/junit-report.ts"
+import { checkOutputFiles } from "../print/output-files.ts"
+import { writePages } from "../print/page-file.ts"
 import { judgeHelp } from "./help.ts"
 import { formatDetails, formatVerdict, formatWitness } from "./lines.ts"
 import { createHistoryPage } from "./page.ts"
-import type { CheckedHistory } from "./sentences.ts"
+import { type CheckedHistory, describeViolation } from "./sentences.ts"
 import { readConfig, settingOptions } from "./settings.ts"
 import { newStopConditions, type StopConditions } from "./stopping.ts"
 
@@ -21,23 +25,31 @@ const parseArguments = (args: readonly string[]) =>
     format: { type: "string" },
     witness: { type: "boolean" },
     html: { type: "string" },
+    accept: { type: "string", multiple: true },
+    ...reportOptions,
     ...settingOptions,
   })
 type Values = ReturnType<typeof parseArguments>["values"]
 
-/** `quorate judge HISTORY…`: whether a correct system could have given the responses that clients recorded. */
+/** `quorate judge HISTORY…`: checks the responses that clients recorded for lost records and other anomalies. */
 export function judge(args: readonly string[], { io, help }: Pick<CommandContext, "io" | "help">): number {
   const { values, positionals } = parseArguments(args)
   if (values.help === true) return help(judgeHelp)
   if (positionals.length === 0)
     throw new QuorateError("USAGE", "judge: expected a history file, or - for standard input, found none")
   const stopping = newStopConditions(io, parseDuration("budget", values.budget))
-  const html = checkPageFile(values.html)
+  checkOutputFiles(values)
+  const { html } = values
   const results = positionals.map((file) => {
     const judged = withPrintableErrors(() => judgeFile(file, values, stopping, io))
     return {
       code: exitCodeOf(judged.report, io),
       json: values.json === true && toJson(judged, values.witness === true),
+      junit: {
+        name: judged.history.name,
+        report: judged.report,
+        describe: (one: Judged<HistoryViolation>) => describeViolation(judged.history, one),
+      },
       pages: html === undefined ? [] : [createHistoryPage(judged, stopping)],
     }
   })
@@ -49,6 +61,12 @@ export function judge(args: readonly string[], { io, help }: Pick<CommandContext
   writePages(
     html,
     results.flatMap(({ pages }) => pages),
+    io,
+  )
+  writeJunit(
+    values.junit,
+    "quorate judge",
+    results.map(({ junit }) => junit),
     io,
   )
   return pickWorstExitCode(results.map(({ code }) => code))
@@ -71,13 +89,17 @@ function judgeFile(
   const report = judgeHistory(history, {
     shouldStop,
     config: readConfig(history, values),
-    onVerdict: (verdict) => print(() => formatVerdict(history.name, verdict, io)),
+    allowedLosses: readAccepted(values),
+    onVerdict: (verdict, summary) => print(() => formatVerdict(history.name, verdict, summary, io)),
   })
   const judged = { history, report, cause: cause() }
   print(() => formatDetails(judged, io))
   if (values.witness === true) print(() => formatWitness(report, io))
   return judged
 }
+
+const readAccepted = ({ accept }: Values): AllowedLosses =>
+  Object.fromEntries((parseNames(accept) ?? []).map((name) => [parseOneOf("accept", name, lossNames), ["affected"]]))
 
 /** Escapes the control characters in an error, because its message may quote the history file. */
 function withPrintableErrors<T>(work: () => T): T {
@@ -91,7 +113,7 @@ function withPrintableErrors<T>(work: () => T): T {
 
 function exitCodeOf({ verdict, stoppedAt }: HistoryReport, io: Io): number {
   if (stoppedAt !== undefined && io.isInterrupted()) return exitInterrupted
-  return verdict === "allowed" ? 0 : exitCodes[verdict]
+  return exitCodes[verdict]
 }
 
 /**
@@ -101,5 +123,5 @@ function exitCodeOf({ verdict, stoppedAt }: HistoryReport, io: Io): number {
 function toJson({ history, report }: CheckedHistory, isWitness: boolean): object {
   const keys = Object.keys(report).filter((key) => key !== "violation" && key !== "witness")
   const fields = Object.fromEntries(keys.map((key) => [key, report[key as keyof HistoryReport]]))
-  return { history: history.name, ...fields, ...report.violation, ...(isWitness && { witness: report.witness }) }
+  return { history: history.name, ...fields, ...(isWitness && { witness: report.witness }) }
 }

@@ -1,28 +1,35 @@
-import type { HistoryReport, HistoryViolation, ToldOperation } from "../../oracle/history/report.ts"
+import {
+  describeOperation,
+  type HistoryReport,
+  type HistoryViolation,
+  type ToldOperation,
+} from "../../oracle/history/report.ts"
 import { truncate } from "../../oracle/history/truncate.ts"
+import { markOf } from "../../report/decide.ts"
+import { formatHeadline } from "../../report/text.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
 import { createStyles, type Io } from "../io.ts"
 import {
   type CheckedHistory,
-  describeOperation,
+  describeAcceptance,
+  describeGuarantee,
   describeOtherViolations,
   describeUnchecked,
-  describeViolation,
-  marks,
-  meanings,
   positionLabel,
 } from "./sentences.ts"
 
 /** The verdict on one history for people. */
-export function formatVerdict(name: string, verdict: HistoryReport["verdict"], io: Io): readonly string[] {
-  const { good, bad, strong } = createStyles(io)
-  const paint = verdict === "allowed" ? good : verdict === "violated" ? bad : String
-  return wrapText(
-    `${paint(marks[verdict])} ${strong(verdict)}: ${escapeControlCharacters(name)}: ${meanings[verdict]}`,
-    io.width,
-    "",
-    "  ",
+export function formatVerdict(
+  name: string,
+  verdict: HistoryReport["verdict"],
+  summary: string,
+  io: Io,
+): readonly string[] {
+  const { good, bad } = createStyles(io)
+  const paint = { "✓": good, "✗": bad, "?": String }[markOf(verdict)]
+  return paragraph(formatHeadline({ verdict, tolerated: [] }, `${name}: ${summary}.`), io, "", "  ").map((line) =>
+    paint(line),
   )
 }
 
@@ -33,9 +40,10 @@ export function formatDetails(judged: CheckedHistory, io: Io): readonly string[]
   return [
     violation === undefined
       ? [`  Checked: ${formatCount(operations, "response")} about ${formatCount(parts, "part")} of the system`]
-      : formatViolation(violation, positionLabel(judged.history), io),
+      : formatViolation(violation, describeGuarantee(judged.report), positionLabel(judged.history), io),
     others.length === 0 ? [] : ["", ...others],
     describeUnchecked(judged).flatMap((text) => paragraph(text, io)),
+    describeAcceptance(judged.report).flatMap((text) => ["", text]),
   ].flat()
 }
 
@@ -49,14 +57,20 @@ export const formatWitness = ({ witness }: HistoryReport, io: Io): readonly stri
 const paragraph = (text: string, { width }: Io, first = "  ", rest = "    "): readonly string[] =>
   wrapText(escapeControlCharacters(text), width, first, rest)
 
-function formatViolation(violation: HistoryViolation, place: string, io: Io): readonly string[] {
-  const { line, allowed, promise: property, anomaly, matters } = violation
+function formatViolation(
+  violation: HistoryViolation,
+  guarantee: readonly string[],
+  place: string,
+  io: Io,
+): readonly string[] {
+  const { line, allowed, says, property, description, anomaly, matters } = violation
   return [
     "",
-    ...paragraph(`${place} ${line}: ${describeViolation(violation)}`, io, "", "  ").map(createStyles(io).strong),
+    ...paragraph(`${place} ${line}: ${says}`, io, "", "  ").map(createStyles(io).strong),
     ...(allowed.length === 0 ? [] : paragraph(`Expected: ${allowed.join(", or ")}`, io)),
-    ...(property === undefined ? [] : paragraph(`Violated: ${property.name}. ${property.says}`, io)),
+    ...(description === undefined ? [] : paragraph(`Violated: ${property}. ${description}`, io)),
     ...(anomaly === undefined ? [] : paragraph(`Jepsen calls this ${anomaly}.`, io)),
+    ...guarantee.flatMap((text) => paragraph(text, io)),
     ...(matters.length === 0 ? [] : formatContradiction(matters, io)),
   ]
 }

@@ -1,12 +1,13 @@
 import { createTimeline } from "../../oracle/history/judge-history.ts"
+import { summarizeHistory } from "../../oracle/history/summary.ts"
 import type { HistoryPage } from "../../page/page-data.ts"
+import { formatHeadline } from "../../report/text.ts"
 import {
   type CheckedHistory,
+  describeAcceptance,
+  describeGuarantee,
   describeOtherViolations,
   describeUnchecked,
-  describeViolation,
-  marks,
-  meanings,
   positionLabel,
 } from "./sentences.ts"
 import type { StopConditions } from "./stopping.ts"
@@ -20,9 +21,11 @@ export function createHistoryPage(judged: CheckedHistory, { isOverdue, cause }: 
     kind: "history",
     title: `${verdict} · ${history.name} · Quorate`,
     source: history.name,
-    verdict: `${marks[verdict]} ${verdict}: ${meanings[verdict]}`,
+    verdict: formatHeadline(report, `${summarizeHistory(report)}.`),
     says: "The operations of each client, from top to bottom",
     notes: [
+      ...describeGuarantee(report),
+      ...describeAcceptance(report),
       ...describeOtherViolations(judged),
       ...describeUnchecked(judged),
       ...(isOverdue() ? [`${cause()}, so the operations below may end too early.`] : []),
@@ -31,9 +34,9 @@ export function createHistoryPage(judged: CheckedHistory, { isOverdue, cause }: 
     ...(violation && {
       impossible: {
         at: violation.line,
-        says: describeViolation(violation),
+        says: violation.says,
         allowed: violation.allowed,
-        ...(violation.promise && { property: violation.promise.says }),
+        ...(violation.description && { property: violation.description }),
         ...(violation.anomaly && { anomaly: violation.anomaly }),
       },
     }),

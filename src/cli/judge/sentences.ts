@@ -1,5 +1,7 @@
 import type { History } from "../../oracle/history/read/history.ts"
-import type { HistoryReport, HistoryViolation, ToldOperation } from "../../oracle/history/report.ts"
+import { describeOperation, type HistoryReport, type HistoryViolation } from "../../oracle/history/report.ts"
+import type { Judged } from "../../report/report.ts"
+import { describeCause } from "../../report/text.ts"
 import { formatNumber } from "../../support/text.ts"
 
 /** A history with its verdict. */
@@ -10,39 +12,53 @@ export interface CheckedHistory {
   readonly cause: string
 }
 
-/** What a verdict on a history means. */
-export const meanings = {
-  allowed: "a correct system can return these responses.",
-  violated: "no correct system returns these responses.",
-  undecided: "no definite violation was found, but not everything could be checked.",
-  unreached: "there is no response to check, or no operation succeeded.",
-} as const satisfies Record<HistoryReport["verdict"], string>
-
-export const marks = { allowed: "✓", violated: "✗", undecided: "?", unreached: "?" } as const
-
 /** What the numbers of a history count. */
 export const positionLabel = ({ counts }: History): string => (counts === "events" ? "Event" : "Line")
 
-/** An operation in a sentence. */
-export const describeOperation = ({ process, request, answer }: ToldOperation): string =>
-  `client ${process} ${request} → ${answer}`
+const describeCauseOf = ({ cause, guarantee, fix }: Judged<HistoryViolation>): readonly string[] => [
+  ...(cause.kind === "within-guarantee" ? [guarantee ?? []].flat() : [describeCause(cause)]),
+  ...(fix === undefined ? [] : [`${fix}.`]),
+]
 
-/** The impossible response in a sentence. */
-export const describeViolation = ({ operation, matters }: HistoryViolation): string =>
-  matters.length === 0
-    ? "this response is impossible. There was no time left to explain it."
-    : describeOperation(operation)
+/** Whether Kafka's guarantee covers the first violation, and what helps. */
+export const describeGuarantee = ({ violation }: HistoryReport): readonly string[] =>
+  violation === undefined ? [] : describeCauseOf(violation)
 
-/** One entry for each further kind of violation. */
-export const describeOtherViolations = ({ history, report }: CheckedHistory): readonly string[] =>
-  (report.others ?? []).map((one) => {
-    const names = [one.promise?.name, one.anomaly && `Jepsen: ${one.anomaly}`].filter(Boolean).join("; ")
-    return `Also ${positionLabel(history).toLowerCase()} ${one.line}${names && ` (${names})`}: ${describeViolation(one)}`
-  })
+/** A violation on its own, for a file of test results. */
+export const describeViolation = (history: History, violation: Judged<HistoryViolation>): readonly string[] => [
+  ...violation.matters.map((one) => `${positionLabel(history)} ${one.lines.join("–")}: ${describeOperation(one)}`),
+  ...describeCauseOf(violation),
+]
+
+/** One entry for each further kind of violation, and for each that is accepted. */
+export function describeOtherViolations({ history, report }: CheckedHistory): readonly string[] {
+  const describe = (title: string, one: HistoryViolation, remarks: readonly string[]): string => {
+    const names = [one.property, one.anomaly && `Jepsen: ${one.anomaly}`].filter(Boolean).join("; ")
+    return [`${title} ${positionLabel(history).toLowerCase()} ${one.line} (${names}): ${one.says}`, ...remarks].join(
+      ". ",
+    )
+  }
+  const said = describeGuarantee(report)
+  const remarksOn = (one: Judged<HistoryViolation>): readonly string[] => {
+    const unsaid = describeCauseOf(one).filter((text) => !said.includes(text))
+    return unsaid.length === 0 ? [] : [unsaid.join(" ")]
+  }
+  return [
+    ...report.violations.slice(1).map((one) => describe("Also", one, remarksOn(one))),
+    ...report.tolerated.map((one) => describe("Accepted:", one, [describeCause(one.cause)])),
+  ]
+}
+
+/** The flags that accept all losses of a history, if they are its only violations. */
+export function describeAcceptance({ violations }: HistoryReport): readonly string[] {
+  const names = violations.flatMap(({ cause }) => ("loss" in cause ? cause.loss : []))
+  if (names.length === 0 || names.length < violations.length) return []
+  return [`To accept it, add: ${[...new Set(names)].map((name) => `--accept ${name}`).join(" ")}`]
+}
 
 /** What was not checked, and why. */
 export function describeUnchecked({ history, report, cause }: CheckedHistory): readonly string[] {
-  const { stoppedAt, undecided, leftOut } = report
+  const { stoppedAt, undecided, doubts, notes } = report
   const place = positionLabel(history).toLowerCase()
   const when = stoppedAt
     ? `after ${place} ${formatNumber(stoppedAt)} was read`
@@ -54,6 +70,10 @@ export function describeUnchecked({ history, report, cause }: CheckedHistory): r
         ? `Too many states are possible for ${part} from ${place} ${line} on.`
         : `${part} is not decided from ${place} ${line} on.`,
     ),
-    ...leftOut.map(({ what, why }) => `Not checked: ${what}. ${why}`),
+    // The first line has the first doubt of an undecided history.
+    ...doubts
+      .slice(report.verdict === "undecided" ? 1 : 0)
+      .flatMap(({ kind, says }) => (kind === "skipped" || kind === "unread" ? `Also, ${says}.` : [])),
+    ...notes,
   ]
 }

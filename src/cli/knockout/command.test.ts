@@ -51,7 +51,7 @@ describe("knockout", () => {
     const here = { property: "never-the-target", length: 6, by: "here", file: null }
     const exhaustive = resultOf(knockout(root, "every.yaml", "--json"))
     expect(noticed(exhaustive, "pouring")).toEqual([{ ...here, shortest: true }])
-    expect(exhaustive.gaps).toEqual({ losses: [], promises: [] })
+    expect(exhaustive.gaps).toEqual({ losses: [], properties: [] })
     expect(knockout(root, "every.yaml").out).toMatch(/pouring, here forbidden\n {2}allowed {15}6!\n/)
     const random = resultOf(knockout(root, "random.yaml", "--json"))
     expect(noticed(random, "pouring")).toEqual([{ ...here, shortest: expect.any(Boolean) }])
@@ -105,7 +105,7 @@ describe("knockout", () => {
     const root = lamps()
     const { code, out } = knockout(root, "one.yaml", "--set", "repair=off")
     expect(code).toBe(1)
-    expect(out).toContain("Violated without any change, and left out below\n  it-shines-again, in 1 step\n")
+    expect(out).toContain("Violated without any change, and left out below\n  it-shines-again is violated in 1 step.\n")
     expect(out).toContain("repair=on: a gap")
   })
 

@@ -1,16 +1,23 @@
 import { join } from "node:path"
+import { explainViolation } from "../../commands/check/findings.ts"
+import { withLeniency } from "../../commands/check/with-leniency.ts"
 import { type KnockoutResult, knockout as knockoutOf } from "../../commands/knockout/knockout.ts"
 import type { KnockoutRow } from "../../commands/knockout/row.ts"
 import { formatRuleChange } from "../../commands/knockout/rule-change.ts"
 import { findScenario } from "../../formats/spec/find-scenario.ts"
 import { readRules } from "../../formats/spec/rules.ts"
 import { type RunSettings, readScenario, type Scenario, withoutExpectedFailures } from "../../formats/spec/scenario.ts"
+import { decide } from "../../report/decide.ts"
+import type { Report } from "../../report/report.ts"
+import { toSearchRule } from "../../search/leniency.ts"
 import { QuorateError } from "../../support/errors.ts"
 import type { CommandContext } from "../context.ts"
 import { exitCodes, exitInterrupted } from "../exit.ts"
-import { parse, parseDuration, parseSeed, parseWholeNumber } from "../input/arguments.ts"
+import { parse, parseDuration, parseSeed, parseWholeNumber, reportOptions } from "../input/arguments.ts"
 import { parseSetOptions } from "../input/set-options.ts"
 import type { Io } from "../io.ts"
+import { writeJunit } from "../print/junit-report.ts"
+import { checkOutputFiles } from "../print/output-files.ts"
 import { knockoutHelp } from "./help.ts"
 import { knockoutToJson } from "./json.ts"
 import { formatKnockoutLines } from "./lines.ts"
@@ -19,6 +26,7 @@ import { formatKnockoutLines } from "./lines.ts"
 const defaultBudget = 300
 
 const options = {
+  ...reportOptions,
   budget: { type: "string" },
   set: { type: "string", multiple: true },
   runs: { type: "string" },
@@ -30,6 +38,7 @@ export function knockout(args: readonly string[], context: CommandContext): numb
   const { io, root, systems, help } = context
   const { values, positionals } = parse("knockout", args, options)
   if (values.help === true) return help(knockoutHelp)
+  checkOutputFiles(values)
   const [given = "usual-faults", ...more] = positionals
   if (more.length > 0) throw new QuorateError("USAGE", `knockout: expected one scenario, found ${more.join(" ")} too`)
   const { path, shownAs } = findScenario(given, root)
@@ -42,10 +51,24 @@ export function knockout(args: readonly string[], context: CommandContext): numb
   const settings = { ...scenario.run, ...(runs === undefined ? {} : { runs }), ...(seed === undefined ? {} : { seed }) }
   const found = search(scenario, settings, budget, context)
   io.status("")
-  if (values.json === true) io.out(JSON.stringify(knockoutToJson(scenario, settings, found), null, 2))
-  else for (const line of formatKnockoutLines(scenario, found, io)) io.out(line)
+  const report = decideUnchanged(scenario, found)
+  if (values.json === true) io.out(JSON.stringify(knockoutToJson(scenario, settings, found, report), null, 2))
+  else for (const line of formatKnockoutLines(scenario, found, report, io)) io.out(line)
+  writeJunit(values.junit, "quorate knockout", [{ name: scenario.file, report }], io)
   if (io.isInterrupted()) return exitInterrupted
-  return found.unchanged.breaks.length > 0 ? exitCodes.violated : 0
+  return exitCodes[report.verdict]
+}
+
+/** The verdict is about the scenario without any change. A change is meant to violate a property. */
+function decideUnchanged(scenario: Scenario, { unchanged }: KnockoutResult): Report {
+  const lenient = withLeniency(scenario, { strict: false })
+  const findings = unchanged.violations.map((violation) => {
+    const { counterexample: _, ...finding } = explainViolation({ ...lenient, allowedLosses: {} }, violation)
+    return finding
+  })
+  const isEmpty = unchanged.isCut && unchanged.runsMax > 0 && unchanged.runs === 0 && findings.length === 0
+  const doubts = isEmpty ? [{ kind: "stopped", says: "the time ran out before the first run. Raise --budget" }] : []
+  return decide({ ...toSearchRule(lenient.leniency), findings, doubts, notes: scenario.notes })
 }
 
 function search(

@@ -6,12 +6,13 @@ It prints a matrix of rules and properties, with the length of each counterexamp
 
 If a change violates nothing, it tries the smaller scenarios of the built-in traces of mutants and published bugs, and
 the matrix names the trace. If no property detects the change, it prints the reason documented with the rule
-(\`unnoticed\`), or reports a gap. Exit code 1 means that the unchanged scenario violates a property.
+(\`unnoticed\`), or reports a gap. The verdict and the exit code are about the unchanged scenario.
 
   --set path.to.key=value   change the configuration; may be repeated
   --runs N                  random runs for each change
   --seed N                  the same seed gives the same runs
   --budget 5m               total time limit, shared by all changes (default: 5m)
+  --junit FILE              write the verdict of the unchanged scenario as JUnit XML
   --json                    one JSON document on stdout
 
 Example

@@ -2,18 +2,19 @@ import { findGaps } from "../../commands/knockout/gaps.ts"
 import type { KnockoutResult } from "../../commands/knockout/knockout.ts"
 import { formatRuleChange } from "../../commands/knockout/rule-change.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
-import { buildId } from "../../support/build-id.ts"
+import type { Report } from "../../report/report.ts"
 
 /** What `knockout --json` prints. */
-export function knockoutToJson(scenario: Scenario, settings: RunSettings, found: KnockoutResult) {
+export function knockoutToJson(scenario: Scenario, settings: RunSettings, found: KnockoutResult, report: Report) {
   const gaps = findGaps(found)
+  const { violations: _, ...standing } = found.unchanged
   return {
+    ...report,
     scenario: scenario.file,
     model: scenario.system.name,
     engine: settings.engine ?? "random",
-    build: buildId(),
-    standing: found.unchanged,
-    promises: found.properties.map(({ name }) => name),
+    standing,
+    properties: found.properties.map(({ name }) => name),
     losses: found.rows.map(({ change, here, isPossible, broken, small, together, why }) => ({
       rule: change.rule.id,
       value: change.value,
@@ -34,7 +35,7 @@ export function knockoutToJson(scenario: Scenario, settings: RunSettings, found:
     })),
     gaps: {
       losses: gaps.changes.map(({ change }) => formatRuleChange(change)),
-      promises: gaps.properties.map(({ name }) => name),
+      properties: gaps.properties.map(({ name }) => name),
     },
   }
 }

@@ -3,19 +3,27 @@
 // a stored trace (`file`). `together` has the traces in which it violates one only together with other changes, and
 // `why` is the documented reason why it violates none. A "gap" is a change that violates nothing without such a reason,
 // or a property that no change violates.
+
 import { findGaps } from "../../commands/knockout/gaps.ts"
 import type { KnockoutResult } from "../../commands/knockout/knockout.ts"
 import type { KnockoutRow, KnockoutViolation } from "../../commands/knockout/row.ts"
 import { formatRuleChange } from "../../commands/knockout/rule-change.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
+import type { Report } from "../../report/report.ts"
+import { describeCause, describeDoubts, describeRemedies, formatHeadline } from "../../report/text.ts"
 import { alignColumns } from "../../support/columns.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
 import { createStyles, type Io } from "../io.ts"
 
 /** The matrix, the meaning of its columns, which rule protects which property, and the gaps. */
-export function formatKnockoutLines(scenario: Scenario, found: KnockoutResult, io: Io): readonly string[] {
+export function formatKnockoutLines(
+  scenario: Scenario,
+  found: KnockoutResult,
+  report: Report,
+  io: Io,
+): readonly string[] {
   const { strong } = createStyles(io)
-  const { rows, properties, unchanged } = found
+  const { rows, properties } = found
   const names = properties
     .map(({ name }) => name)
     .filter((name) => rows.some(({ broken }) => broken.some(({ property }) => property === name)))
@@ -27,11 +35,16 @@ export function formatKnockoutLines(scenario: Scenario, found: KnockoutResult, i
   const lines = (title: string, body: readonly string[]): readonly string[] =>
     body.length === 0 ? [] : ["", strong(title), ...body]
   return [
-    `${strong("Each rule changed in turn")}: ${scenario.file}`,
-    ...wrapText(scenario.about, io.width, "  "),
+    strong(formatHeadline(report, `${scenario.file} as it is written`)),
+    ...[scenario.about, ...describeDoubts(report), "Below, each rule is changed in turn."].flatMap((text) =>
+      wrapText(text, io.width, "  "),
+    ),
     ...lines(
       "Violated without any change, and left out below",
-      unchanged.breaks.map(({ property, length }) => `  ${property}, in ${formatCount(length, "step")}`),
+      [
+        ...report.violations.flatMap((one) => [`${one.says}.`, ...describeRemedies(one)]),
+        ...report.tolerated.flatMap(({ says, cause }) => [`${says}.`, describeCause(cause)]),
+      ].flatMap((text) => wrapText(text, io.width, "  ", "    ")),
     ),
     ...splitColumns(names, files, io).flatMap((block) => ["", ...formatMatrixLines(found, names, block, files)]),
     "",

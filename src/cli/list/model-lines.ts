@@ -62,7 +62,7 @@ export function formatModelLines(
     ),
     ...section(
       "Allowed outcomes",
-      "they violate no property, but check reports them",
+      "check reports them, and fails if a weak setting has cost an acknowledged record",
       chosen((one) => one.isNotice),
     ),
     ...section(

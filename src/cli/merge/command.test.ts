@@ -2,7 +2,7 @@ import { rmSync } from "node:fs"
 import { expect, test } from "vitest"
 import { type CommandResult, fileIn, narrowTerminal, quorate, rowsOf, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { jugs } from "../../../test/helpers/toys/toy-systems.ts"
-import { hashData } from "../../commands/check/shard-json.ts"
+import { hashData } from "../../commands/check/question.ts"
 import { buildId } from "../../support/build-id.ts"
 import type { Io } from "../io.ts"
 
@@ -25,7 +25,7 @@ test.each([
   [1, ["more/dark", "--deadlock"]],
   [0, ["--goal", "both-full"]],
   [3, ["--depth", "2", "--strategy", "uniform"]],
-  [0, ["--property", "none"]],
+  [2, ["--property", "none"]],
 ])("shards in any order, one of them twice, give the report of one machine and exit code %i: %j", (code, words) => {
   const reports = ["3/3", "1/3", "2/3", "1/3"].map((part) => shard(part, words))
   for (const form of ["--json", "--changes"])

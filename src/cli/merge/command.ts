@@ -1,4 +1,4 @@
-import { hashModel, type ShardJson } from "../../commands/check/shard-json.ts"
+import { hashQuestion, type ShardJson } from "../../commands/check/shard-json.ts"
 import { extendSystems } from "../../formats/spec/extension.ts"
 import { buildScenario } from "../../formats/spec/scenario.ts"
 import type { SystemExtension } from "../../formats/spec/system.ts"
@@ -42,7 +42,7 @@ function mergeShards(
   if (first.build === undefined)
     io.err("note: these shards have no build id, so merge cannot tell whether the same code ran all of them")
   const { source } = first
-  const { model, module, property, goal, deadlock, strict = false, endless: isEndless, ...settings } = first.check
+  const { question, module, property, goal, deadlock, strict = false, endless: isEndless, ...settings } = first.check
   if (module !== extension.source?.digest) {
     const advice =
       source.module === undefined
@@ -61,9 +61,10 @@ function mergeShards(
     deadlock,
     strict,
     isEndless,
+    runWeakScripts: context.incidents?.runWeakScripts,
   }
   const scenario = buildScenario(parseText(source.text, source.file), systems, request.overrides, root)
-  if (hashModel(scenario) !== model)
+  if (hashQuestion(scenario, request) !== question)
     throw new QuorateError(
       "FILE",
       `${first.file}: its scenario builds a different model here. Merge with the build of Quorate that ran the shards`,

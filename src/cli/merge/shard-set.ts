@@ -1,7 +1,9 @@
 // Reads the JSON reports that `merge` gets, and checks that they are all shards of one check. A shard's `tally` has the
 // counts of its runs and the hashes of its states.
-import { hashData, type ShardJson, shardSchema } from "../../commands/check/shard-json.ts"
+import { hashData } from "../../commands/check/question.ts"
+import { type ShardJson, shardSchema } from "../../commands/check/shard-json.ts"
 import { buildId, formatBuild } from "../../support/build-id.ts"
+import { tryParseJson } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { readText } from "../../support/file.ts"
 import { formatCount } from "../../support/text.ts"
@@ -51,10 +53,12 @@ function refuseForeign(shard: ShardFile, first: ShardFile): void {
     )
   const found = listCheckOptions(shard)
   const expected = listCheckOptions(first)
-  const name = [...found.keys(), ...expected.keys()].find((key) => found.get(key) !== expected.get(key))
+  const differing = [...found.keys(), ...expected.keys()].filter((key) => found.get(key) !== expected.get(key))
+  // The question includes some of the options, whose names tell the user more.
+  const name = differing.find((key) => key !== "question") ?? differing[0]
   if (name === undefined) return
   const difference =
-    name === "model"
+    name === "question"
       ? "its scenario or --set differs"
       : `${name} is ${found.get(name) ?? "not set"} here, and ${expected.get(name) ?? "not set"} there`
   throw new QuorateError(
@@ -63,9 +67,9 @@ function refuseForeign(shard: ShardFile, first: ShardFile): void {
   )
 }
 
-const listCheckOptions = ({ check: { model, ...options }, count }: ShardFile): ReadonlyMap<string, string> =>
+const listCheckOptions = ({ check: { question, ...options }, count }: ShardFile): ReadonlyMap<string, string> =>
   new Map(
-    Object.entries({ model, ...options, "the number of shards": count })
+    Object.entries({ ...options, "the number of shards": count, question })
       .filter(([, value]) => value !== null)
       .map(([name, value]) => [name, JSON.stringify(value)]),
   )
@@ -131,11 +135,3 @@ export function readShard(file: string, version: string): ShardJson {
 
 const isIntact = ({ checksum, ...content }: ShardJson): boolean =>
   checksum === hashData(content) && content.index <= content.count
-
-function tryParseJson(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
-}

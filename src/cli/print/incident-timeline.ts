@@ -2,10 +2,9 @@
 // of each event, which is one line with its net effect.
 import { shownStepsMax } from "../../formats/trace/timeline.ts"
 import { formatWhere } from "../../formats/trace/where.ts"
-import type { Incident, IncidentTrace } from "../../incidents/load.ts"
+import type { IncidentTrace } from "../../incidents/load.ts"
 import { describeEnding } from "../../incidents/result/ending-text.ts"
 import { formatDigest, type IncidentViolation, selectParts } from "../../incidents/result/timeline-parts.ts"
-import type { RunEvent } from "../../incidents/run/run-incident.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatCount, formatNumber, wrapText } from "../../support/text.ts"
 import { createStyles, type Io } from "../io.ts"
@@ -13,16 +12,6 @@ import type { DrawnTrace, TraceOutputFormat } from "./picture-options.ts"
 import { formatTraceLines, type TraceDetail } from "./violation-lines.ts"
 
 export const isKafka = ({ system }: Pick<IncidentTrace, "system">): boolean => system.name !== "zookeeper"
-
-export const nameEvent = ({ number, event }: RunEvent): string => `event ${number} (${event})`
-
-export function describeEarlyEnd({ events }: Incident): string {
-  const last = events.at(-1)
-  if (last === undefined) return "the cluster does not settle before the first event"
-  return last.impossible === null
-    ? `the cluster does not settle after ${nameEvent(last)}`
-    : `${nameEvent(last)} is not possible: ${last.impossible}`
-}
 
 /** A run of more than `shownStepsMax` steps does not keep its states. */
 const isLong = ({ incident }: IncidentTrace): boolean => incident.states === undefined

@@ -1,6 +1,8 @@
+import { maskSecrets } from "../../support/secrets/known.ts"
+
 export interface JunitCase {
   readonly name: string
-  readonly checks: number
+  readonly checks?: number | undefined
   /** Absent if the case passed. */
   readonly outcome?: { readonly tag: "failure" | "error" | "skipped"; readonly message: string } | undefined
   readonly details: readonly string[]
@@ -36,7 +38,11 @@ function formatCaseLines({ name, checks, outcome, details }: JunitCase, classnam
   const attributes = outcome === undefined ? {} : { message: outcome.message }
   const inner = `<${formatOpeningTag(tag, attributes)}>${escapeXml(details.join("\n"))}</${tag}>`
   const isPlain = outcome === undefined && details.length === 0
-  return element("testcase", { classname, name, assertions: checks }, isPlain ? [] : [inner])
+  return element(
+    "testcase",
+    { classname, name, ...(checks !== undefined && { assertions: checks }) },
+    isPlain ? [] : [inner],
+  )
 }
 
 type Attributes = Readonly<Record<string, string | number>>
@@ -51,6 +57,6 @@ const formatOpeningTag = (tag: string, attributes: Attributes): string =>
 
 /** XML has no way to write most control characters, half a surrogate pair, U+FFFE or U+FFFF. */
 const escapeXml = (text: string): string =>
-  text
+  maskSecrets(text)
     .replaceAll(/[^\P{Cc}\n]|[\p{Cs}\ufffe\uffff]/gu, "\ufffd")
     .replaceAll(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`)

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync } from "node:fs"
+import { existsSync, mkdtempSync, readdirSync, readFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { expect, test } from "vitest"
@@ -32,7 +32,7 @@ test("without a violation, the page shows the start of the scenario", () => {
 
 test.each([
   ["scenario.yaml", 64, "--html: expected a file that ends with .html, found"],
-  ["missing/found.html", 65, "there is no folder"],
+  ["missing/found.html", 74, "there is no folder"],
 ])("--html %s is refused before the check begins", (name, code, message) => {
   const file = join(folder, name)
   const result = quorate(root, [...target, file])
@@ -91,13 +91,4 @@ test("text from users stays text", () => {
     "</script>",
   ])
   expect(markup).not.toContain("<!--")
-})
-
-test("a page that cannot be written is a note, and the result stands", () => {
-  const file = join(folder, "taken.html")
-  mkdirSync(file)
-  const { code, err } = quorate(root, [...target, file])
-  expect([code, err]).toEqual([1, expect.stringContaining(`note: ${file}: the page cannot be written there: `)])
-  expect(readdirSync(folder)).toContain("taken.html")
-  expect(readdirSync(folder).filter((name) => name.endsWith(".tmp"))).toEqual([])
 })

@@ -6,6 +6,8 @@ import { join } from "node:path"
 import type { PageData, RenderedPage } from "../../page/page-data.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { packageRoot } from "../../support/package-root.ts"
+import { maskSecrets } from "../../support/secrets/known.ts"
+import { maskData } from "../../support/secrets/mask.ts"
 
 /** What `scripts/bundle-page.js` builds. */
 interface PageCode {
@@ -19,7 +21,8 @@ let known: PageCode | undefined
  * A page that needs no other file and no network. Its policy lets a browser run our code only, so nothing in a trace or a
  * history could, even if it got past the escaping.
  */
-export function renderPage(data: PageData): string {
+export function renderPage(page: PageData): string {
+  const data = maskData(page, maskSecrets)
   known ??= loadPageCode()
   const { browserScript, renderPage } = known
   const json = JSON.stringify(data).replaceAll("<", "\\u003c")

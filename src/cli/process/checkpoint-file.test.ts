@@ -83,6 +83,16 @@ onLinux("nothing holds the file open while a resumed search replaces it", () => 
   expect(seen.flat()).toEqual([])
 })
 
+posixTest("a reading keeps to one save, although another check replaces the file", () => {
+  const { open } = place()
+  open().save(bytes("first save"))
+  const { load } = open()
+  const read = (count: number): string => new TextDecoder().decode(load?.(count))
+  const start = read(3)
+  open().save(bytes("another save"))
+  expect([start, read(100), read(1)]).toEqual(["fir", "st save", ""])
+})
+
 test("an error of the search is passed on as it is", () => {
   const { open, drafts } = place()
   function* failing(): Iterable<Uint8Array> {

@@ -1,6 +1,7 @@
 import {
   closeSync,
   existsSync,
+  fstatSync,
   fsyncSync,
   openSync,
   readdirSync,
@@ -20,9 +21,10 @@ import { replaceFile } from "./replace-file.ts"
  * and replaces it once it is complete, so there is always a complete one. If the file exists at the start, the search
  * continues from it. A file that cannot be written is rejected now, and not after the first minutes of the search.
  */
-export function openCheckpointFile(path: string, every: number, now: () => number): Checkpoint {
+export function openCheckpointFile(path: string, every: number, now: () => number): Checkpoint & Loader {
   const target = existsSync(path) ? realpathSync(path) : path
   const draft = `${target}.${process.pid}.tmp`
+  const loader = createLoader(path)
   let triedAt = now()
 
   /** Leaves no draft behind, whatever happens. */
@@ -44,6 +46,7 @@ export function openCheckpointFile(path: string, every: number, now: () => numbe
   return {
     isDue: () => now() - triedAt >= every,
     save(parts) {
+      loader.close()
       try {
         withDraft(() => {
           write(draft, parts)
@@ -53,7 +56,7 @@ export function openCheckpointFile(path: string, every: number, now: () => numbe
         triedAt = now()
       }
     },
-    load: createLoader(path),
+    ...loader,
   }
 }
 
@@ -82,28 +85,43 @@ function newSaveError(path: string, error: Error): QuorateError {
   return new QuorateError("FILE", `${path}: the search cannot be saved there: ${why}`, { cause: error })
 }
 
-/** Reads the file piece by piece. It is open only while a piece is read, so that the next save can replace it on Windows. */
-function createLoader(path: string): Checkpoint["load"] {
-  if (!existsSync(path)) return undefined
-  let position = 0
-  return (count) => {
-    const bytes = new Uint8Array(count)
-    let file: number | undefined
-    let at = 0
+interface Loader extends Pick<Checkpoint, "load"> {
+  close(): void
+}
+
+/**
+ * Reads the file piece by piece, through one descriptor, so that all pieces are of one save even if another process
+ * replaces the file. It is closed at the end of the file and before a save, because Windows cannot replace an open file.
+ */
+function createLoader(path: string): Loader {
+  let file: number | undefined
+  let left: number | undefined
+  function close(): void {
+    if (file !== undefined) closeSync(file)
+    file = undefined
+    left = 0
+  }
+  function load(count: number): Uint8Array {
     try {
-      file = openSync(path, "r")
-      for (let read = -1; read !== 0 && at < count; at += read)
-        read = readSync(file, bytes, at, count - at, position + at)
+      if (left === undefined) {
+        file = openSync(path, "r")
+        left = fstatSync(file).size
+      }
+      const bytes = new Uint8Array(Math.max(0, Math.min(count, left)))
+      let at = 0
+      for (let read = -1; file !== undefined && read !== 0 && at < bytes.length; at += read)
+        read = readSync(file, bytes, at, bytes.length - at, null)
+      left -= at
+      if (left === 0) close()
+      return bytes.subarray(0, at)
     } catch (error) {
+      close()
       throw new QuorateError("FILE", `${path}: the saved search cannot be read: ${describeFileError(error)}`, {
         cause: error,
       })
-    } finally {
-      if (file !== undefined) closeSync(file)
     }
-    position += at
-    return bytes.subarray(0, at)
   }
+  return { load: existsSync(path) ? load : undefined, close }
 }
 
 /** Removes the drafts of a file that processes left behind when they were killed. They can be as large as the file. */

@@ -1,4 +1,5 @@
 import { writeSync } from "node:fs"
+import { maskSecrets } from "../../support/secrets/known.ts"
 
 const stderrFd = 2
 /** Milliseconds to wait for the reader of a full pipe. */
@@ -10,10 +11,16 @@ export function redirectOutput(): void {
     // Some loggers write to the descriptor themselves.
     Object.assign(stream, { fd: stderrFd })
     stream._writev = (chunks, done) => {
-      for (const { chunk, encoding } of chunks) writeAll(Buffer.from(chunk, encoding))
+      for (const { chunk, encoding } of chunks) writeAll(maskBytes(Buffer.from(chunk, encoding)))
       done()
     }
   }
+}
+
+function maskBytes(bytes: Buffer): Buffer {
+  const text = bytes.toString()
+  const masked = maskSecrets(text)
+  return masked === text ? bytes : Buffer.from(masked)
 }
 
 function writeAll(bytes: Uint8Array): void {

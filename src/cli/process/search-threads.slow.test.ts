@@ -152,5 +152,5 @@ test("random runs go on without a thread that has failed, until Ctrl-C", async (
 
 test("random runs do not wait for a thread that hangs", async () => {
   const { code, out } = await search("never starts", [...atRandom, "--runs", "200"])
-  expect([code, JSON.parse(out).runs]).toEqual([0, 200])
+  expect([code, JSON.parse(out).runs]).toEqual([2, 200])
 })

@@ -141,17 +141,19 @@ sure: low
 test("a check under a version says so, and its trace replays", () => {
   const path = `${root}/lamp.yaml`
   const { code, out } = run("check", path, "--set", "profile=lamp-1.0", "--json", "--trace-dir", `${root}/found`)
-  const told = JSON.parse(out) as { readonly profile: string; readonly violation: { readonly traceFile: string } }
+  const told = JSON.parse(out) as {
+    readonly profile: string
+    readonly violations: readonly [{ readonly traceFile: string }]
+  }
   expect([code, told.profile]).toEqual([1, "lamp-1.0"])
   expect(run("check", path, "--set", "profile=lamp-1.0").out).toContain("With the rules of lamp-1.0")
-  expect(run("replay", told.violation.traceFile).code).toBe(1)
-  expect(run("replay", told.violation.traceFile, "--set", "profile=lamp-2.0").out).toContain("✓ fixed")
+  expect(run("replay", told.violations[0].traceFile).code).toBe(1)
+  expect(run("replay", told.violations[0].traceFile, "--set", "profile=lamp-2.0").out).toContain("(fixed)")
   expect(JSON.parse(run("check", path, "--json").out)).toMatchObject({ profile: null, verdict: "passed" })
 })
 
-test("a release between two versions takes the earlier one, and check says so", () => {
-  const note = "1.5 behaves as lamp-1.0, the last profile at or before it"
+test("a release between two versions has a profile of its own", () => {
   const { out, err } = run("check", join(root, "lamp.yaml"), "--set", "profile=1.5", "--json")
-  expect(JSON.parse(out)).toMatchObject({ profile: "lamp-1.0", notes: [note] })
-  expect(err).toMatch(new RegExp(`  With the rules of lamp-1.0. Backed only by .*\n  ${note}\n`, "s"))
+  expect(JSON.parse(out)).toMatchObject({ profile: "lamp-1.5.0", notes: [] })
+  expect(err).toContain("With the rules of lamp-1.5.0.")
 })

@@ -41,11 +41,11 @@ export function profiles(args: readonly string[], { io, root, systems, help }: C
   const all = readProfiles(root, systems)
   const named = positionals.flatMap((given) => findProfiles(given, all, { io, root, systems }))
   const recordings = listStoredRecordings(root)
-  const chosen = all
-    .filter(
-      ({ name, system }) => positionals.length === 0 || named.some((one) => one.name === name && one.system === system),
-    )
-    .map((profile) => ({ ...profile, ...findEvidence(profile.name, profile.system, recordings) }))
+  const distinct = new Map(named.map((one) => [`${one.name} ${one.system}`, one]))
+  const chosen = (positionals.length === 0 ? all : [...distinct.values()]).map((profile) => ({
+    ...profile,
+    ...findEvidence(profile.name, profile.system, recordings),
+  }))
   if (values.json !== true && positionals.length === 0) {
     for (const line of formatOverview(chosen, systems, io)) io.out(line)
     return 0
@@ -55,14 +55,14 @@ export function profiles(args: readonly string[], { io, root, systems, help }: C
   if (values.json === true) io.out(JSON.stringify({ profiles: complete }, null, 2))
   else
     for (const line of complete.flatMap((one) => [
-      ...formatProfile(one, all, io),
+      ...formatProfile(one, [...all, ...chosen], io),
       ...formatNonDefaultRules(one, all, systems, io),
     ]))
       io.out(line)
   return 0
 }
 
-/** The profiles of that name, or else the profile that each model uses for that release. A bare version means Kafka. */
+/** The profiles of that name, or else that of the release for each model. A bare version means Kafka. */
 function findProfiles(
   given: string,
   all: readonly Profile[],

@@ -2,13 +2,14 @@
 
 import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
+import { recommended } from "../../../test/helpers/incidents.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { expectTranscript } from "../../../test/helpers/transcript.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
 const root = toyRoot()
 
-const save = (file: object) => fileIn(root, "incident.yaml", JSON.stringify(file))
+const save = (file: object) => fileIn(root, "incident.yaml", JSON.stringify(recommended(file)))
 const run = (command: string, file: object, ...words: readonly string[]) =>
   quorate(packageRoot, [command, save(file), ...words], { width: 400 }, undefined, systems)
 
@@ -57,12 +58,12 @@ describe("an exemption", () => {
   const stops = incident("cluster", { profile: "2.6", "num.partitions": 3, ...twoReplicas }, ["stop 3", "stop 1"])
   const joins = "stopping-brokers-stay-out-of-isrs"
 
-  test("that hides the exit of a controller is named, and gets no tick", async () => {
+  test("that hides the exit of a controller is named", async () => {
     const { outcome, checked, exemptions } = resultOf(exit)
     expect([outcome, checked.includes("controllers-do-not-fail")]).toEqual(["allowed-loss", false])
     expect(exemptions).toContainEqual({ property: "controllers-do-not-fail", says: expect.stringContaining("exits") })
     const { out } = await expectTranscript("transcripts/exempt-controller-exit.txt", ["check", save(exit), "--runs=2"])
-    expect(out).toContain("- allowed-loss: ")
+    expect(out).toContain("! Allowed: A controller exits")
   })
 
   test("for what a release does by design leaves the headline to the outage", async () => {
@@ -76,15 +77,23 @@ describe("an exemption", () => {
   })
 
   test("for an empty ISR leaves the headline to the loss, unless a bug has emptied it", async () => {
-    const kafka = { profile: "0.10.2", "default.replication.factor": 1, "min.insync.replicas": 1 }
+    const kafka = {
+      profile: "0.10.2",
+      "unclean.leader.election.enable": true,
+      "default.replication.factor": 1,
+      "min.insync.replicas": 1,
+    }
     const replay = (more: object) => [
       "replay",
       save(incident("cluster", { ...kafka, ...more }, ["write orders-2", "lose-disk 3"])),
     ]
     const exempt = await expectTranscript("transcripts/empty-isr.txt", replay({}))
-    expect(exempt).toMatchObject({ code: 0, out: expect.stringContaining("allowed-loss: r1 is lost") })
+    expect(exempt).toMatchObject({ code: 1, out: expect.stringContaining("✗ violated: r1 is lost\n") })
     const withBug = await expectTranscript("transcripts/empty-isr-by-bug.txt", replay({ offlineIsr: "emptied" }))
-    expect(withBug).toMatchObject({ code: 1, out: expect.stringContaining("isr-within-replicas is violated") })
+    expect(withBug).toMatchObject({
+      code: 1,
+      out: expect.stringMatching(/isr-within-replicas is violated.*KAFKA-1028/s),
+    })
   })
 })
 

@@ -9,7 +9,7 @@ const crash = (broker: unknown) => ({ action: "CrashBroker", choice: { broker } 
 
 /** Saves steps in a cluster in which one broker may crash. */
 function save(steps: readonly object[]): string {
-  const trace = { model: "kraft", property: "replicas-agree", config: { budgets: { brokerCrashes: 1 } }, steps }
+  const trace = { extends: "recommended", property: "replicas-agree", config: { budgets: { brokerCrashes: 1 } }, steps }
   return fileIn(root, "by-hand.yaml", JSON.stringify(trace))
 }
 
@@ -45,11 +45,11 @@ test.each([
 const replayBug = (...words: readonly string[]) =>
   quorate(packageRoot, ["replay", ...words], { width: 1_000 }, toyDemonstration, systems)
 
-test("a step that --set makes impossible is left out with its reason, and the others decide", async () => {
+test("a step that --set makes impossible is left out with its reason, and others that check nothing are undecided", async () => {
   const words = ["KIP-101", "--set", "budgets.records=0"]
-  expect(await expectTranscript("transcripts/avoided.txt", ["replay", ...words])).toMatchObject({ code: 0 })
+  expect(await expectTranscript("transcripts/avoided.txt", ["replay", ...words])).toMatchObject({ code: 2 })
   const json = JSON.parse(replayBug(...words, "--json").out)
-  expect([json.verdict, json.outcome, json.leftOut[0].budget]).toEqual(["fixed", "avoided", "records"])
+  expect([json.verdict, json.outcome, json.leftOut[0].budget]).toEqual(["undecided", "avoided", "records"])
 })
 
 test("KIP-101 is fixed with the rule of today", async () => {
@@ -59,22 +59,22 @@ test("KIP-101 is fixed with the rule of today", async () => {
     "--set",
     "kafka.truncation=fetch",
   ])
-  expect([code, out]).toEqual([0, expect.stringContaining("\n✓ fixed: ")])
+  expect([code, out]).toEqual([0, expect.stringMatching(/\n✓ passed: .* \(fixed\)/)])
 })
 
 test.each([
-  ["- avoided", "kafka.truncation=fetch budgets.records=0"],
-  ["- avoided", "kafka.acks=[0]"],
-])("KIP-101 is %s with %s", (result, settings) => {
-  const { code, out } = replayBug("KIP-101", ...settings.split(" ").flatMap((one) => ["--set", one]))
-  expect([code, out]).toEqual([0, expect.stringContaining(`\n${result}: `)])
+  ["undecided", "kafka.truncation=fetch budgets.records=0"],
+  ["undecided", "kafka.acks=[0]"],
+  ["passed", "budgets.preferredElections=0"],
+])("KIP-101 is only avoided, and %s, with %s", (verdict, settings) => {
+  const { out } = replayBug("KIP-101", "--json", ...settings.split(" ").flatMap((one) => ["--set", one]))
+  expect(JSON.parse(out)).toMatchObject({ verdict, outcome: "avoided" })
 })
 
 test.each([[], ["--set", "kafka.truncation=none"]])(
-  "steps that never violated the property get no tick: %s",
+  "steps that never violated the property are not called fixed: %s",
   (...words) => {
-    const { code, out } = replay([crash(1)], ...words)
-    expect([code, out]).toEqual([0, expect.stringContaining("\n- not-reproduced: 1 step ran as recorded")])
+    expect(JSON.parse(replay([crash(1)], "--json", ...words).out).outcome).toBe("not-reproduced")
   },
 )
 

@@ -1,28 +1,32 @@
-import { findAftermath } from "../../commands/replay/aftermath.ts"
-import { type LoadedTrace, loadTrace } from "../../commands/replay/load.ts"
-import { extendSystems, withoutRules } from "../../formats/spec/extension.ts"
-import type { Override } from "../../formats/spec/overrides.ts"
+import type { LoadedTrace } from "../../commands/replay/load.ts"
+import { isIncident, judgeReplay, loadReplay, type Replay, type ReplayOptions } from "../../commands/replay/replay.ts"
+import { describeReplay } from "../../commands/replay/sentences.ts"
+import { extendSystems } from "../../formats/spec/extension.ts"
+import { type Override, toOverride } from "../../formats/spec/overrides.ts"
 import type { SystemExtension } from "../../formats/spec/system.ts"
 import { findTrace } from "../../formats/trace/find-trace.ts"
-import { type Judgement, judgeTrace } from "../../formats/trace/judge.ts"
-import { readTrace, type Trace } from "../../formats/trace/read.ts"
-import type { IncidentTrace } from "../../incidents/load.ts"
+import { describeEnding } from "../../incidents/result/ending-text.ts"
 import type { IncidentViolation } from "../../incidents/result/timeline-parts.ts"
+import { markOf } from "../../report/decide.ts"
+import type { Cause } from "../../report/report.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { wrapText } from "../../support/text.ts"
+import { readDocument } from "../../support/yaml/document.ts"
 import type { CommandContext } from "../context.ts"
-import { type ExitCode, pickWorstExitCode } from "../exit.ts"
-import { parse, parseDuration } from "../input/arguments.ts"
+import { type ExitCode, exitCodes, pickWorstExitCode } from "../exit.ts"
+import { parse, parseDuration, reportOptions } from "../input/arguments.ts"
 import { readModelName } from "../input/model-name.ts"
 import { moduleOption, parseModuleOption, withModule } from "../input/module.ts"
 import { parseSetOptions } from "../input/set-options.ts"
 import { readTraceDocument } from "../input/trace-file.ts"
-import { createStyles } from "../io.ts"
+import { createStyles, type Io } from "../io.ts"
 import { showEventProgress } from "../print/event-progress.ts"
 import { describeProfile } from "../print/evidence.ts"
-import { drawIncidentTrace, formatIncidentTimeline, refuseIfLong } from "../print/incident-timeline.ts"
-import { checkPageFile, writePages } from "../print/page-file.ts"
+import { drawIncidentTrace, formatIncidentTimeline, isKafka, refuseIfLong } from "../print/incident-timeline.ts"
+import { writeJunit } from "../print/junit-report.ts"
+import { checkOutputFiles } from "../print/output-files.ts"
+import { writePages } from "../print/page-file.ts"
 import {
   buildTracePage,
   type DrawnTrace,
@@ -38,18 +42,20 @@ import {
   type TraceDetail,
   traceOptions,
 } from "../print/violation-lines.ts"
-import { addedRules } from "./harmless.ts"
 import { replayHelp } from "./help.ts"
-import { chooseRealSubject, describeIncident, judgeIncident } from "./incident.ts"
-import { describeKnownBug, findKnownBugs, readCatalogueBugs } from "./known-bugs.ts"
-import { describeReplay, markOf, type ReplayedTrace, replayToJson } from "./outcome.ts"
+import { type DescribedReplay, replayToJson } from "./json.ts"
+import { describeKnownBug, findKnownBugs } from "./known-bugs.ts"
+import { chooseRealSubject } from "./real-subject.ts"
 import { saveShrunk, shrinkOptions } from "./shrink.ts"
+import { formatVerdictLines, indentSentences } from "./verdict-lines.ts"
 
 const replayOptions = {
   set: { type: "string", multiple: true },
   settle: { type: "boolean" },
   real: { type: "boolean" },
   release: { type: "string" },
+  kafka: { type: "string" },
+  ...reportOptions,
   ...moduleOption,
   ...shrinkOptions,
   ...traceOptions,
@@ -66,15 +72,22 @@ export function replay(args: readonly string[], context: CommandContext): ExitCo
   if (values.help === true) return help(replayHelp)
   noteRelease(values.release, io)
   if (positionals.length === 0) throw new QuorateError("USAGE", "replay: expected a trace file, found none")
-  const overrides = parseSetOptions(values.set, args)
+  noteRelease(values.kafka, io)
+  const ofRelease = values.kafka === undefined ? [] : [toOverride(["kafka", "profile"], values.kafka)]
+  const overrides = [...ofRelease, ...parseSetOptions(values.set, args)]
+  checkOutputFiles(values)
   if (values.real === true) {
     if (values.module !== undefined)
       throw new QuorateError("USAGE", "--module: expected it without --real, because real servers cannot run your code")
     const document = readTraceDocument(requireOneTrace(positionals, values), context, overrides)
-    const { trace, obstacle } = chooseRealSubject(
-      loadTrace(document, systems, { overrides, root, incidents, settles: values.settle }),
-    )
-    const options = { release: values.release, isJson: values.json === true, obstacle }
+    const how = { systems, overrides, root, incidents, settles: values.settle }
+    const [candidate] = loadReplay(document, how)
+    const { trace, obstacle } = chooseRealSubject(candidate.trace)
+    const findCause = (): Cause => {
+      const { violations, tolerated } = judgeReplay([candidate], how).report
+      return [...violations, ...tolerated][0]?.cause ?? { kind: "within-guarantee" }
+    }
+    const options = { release: values.release, isJson: values.json === true, junit: values.junit, findCause, obstacle }
     return import("./real.ts").then(({ replayReal }) => replayReal(trace, options, io))
   }
   if (values.release !== undefined) throw new QuorateError("USAGE", "--release: expected --real with it, found none")
@@ -98,42 +111,33 @@ function replayOnModel(
   const { io, root } = context
   const systems = extendSystems(context.systems, extension)
   const form = parseOutputFormat(values)
-  const html = checkPageFile(values.html)
+  const { html } = values
   if ((form === "itf" || form === "svg") && positionals.length > 1)
     throw new QuorateError("USAGE", `--${form}: expected one trace, found ${positionals.length}; print each separately`)
   const say = values.json === true || form !== undefined ? io.err : io.out
   const stray = (["budget", "trace-dir"] as const).find((flag) => values[flag] !== undefined && !values.shrink)
   if (stray !== undefined) throw new QuorateError("USAGE", `--${stray}: expected --shrink with it, found none`)
-  const results = positionals.map((given): ReplayedTrace => {
+  const results = positionals.map((given): DescribedReplay => {
+    const options: ReplayOptions = { systems, root, overrides, incidents: context.incidents, settles: values.settle }
     const document = readTraceDocument(given, context, overrides)
-    const how = { root, incidents: context.incidents, settles: values.settle }
-    const original = loadTrace(document, systems, { ...how, overrides, onEvent: showEventProgress(io) })
+    const original = loadReplay(document, { ...options, onEvent: showEventProgress(io) })
     io.status("")
     const shrunk =
-      values.shrink && saveShrunk(original, io, parseDuration("budget", values.budget), values["trace-dir"])
-    const trace: LoadedTrace = shrunk
-      ? { ...readTrace(shrunk, systems, [], root), incidents: original.incidents }
-      : original
+      values.shrink &&
+      saveShrunk(judgeReplay(original, options), io, parseDuration("budget", values.budget), values["trace-dir"])
+    // The shorter trace has the overrides in its own configuration.
+    const how = shrunk ? { ...options, overrides: [], settles: false } : options
+    const candidates = shrunk ? loadReplay(readDocument(shrunk, "BAD_TRACE"), how) : original
+    const [{ trace }] = candidates
     if (isIncident(trace)) refuseIfLong(trace, { ...parseTraceDetail(values), form, html })
-    const judgement = isIncident(trace) ? judgeIncident(trace) : judgeTrace(trace)
-    // To tell a fix from steps that never violated the property, the trace may be loaded again as it was recorded:
-    // without `--set`, and without the rules that the module has replaced since.
-    const asRecorded = systems.map((system) => withoutRules(system, addedRules(original)))
-    const recorded = (): Trace => loadTrace(document, asRecorded, { ...how, overrides: [] })
-    const { steps, healing = [] } = selectShownParts(trace, judgement)
-    // The lost records and the notices of these steps, whichever property the trace is about.
-    const aftermath = findAftermath(trace, [...steps, ...healing])
-    const outcome = isIncident(trace)
-      ? describeIncident(trace, judgement, recorded)
-      : describeReplay({ trace, judgement, aftermath }, recorded)
-    const named = findKnownBugs({ trace, judgement }, root)
-    const advice = isIncident(trace) ? trace.incidents?.adviseOnIncident(trace, named.length > 0) : undefined
-    const knownBugs = [...named, ...readCatalogueBugs(advice?.causes ?? [], root)]
-    return { trace, judgement, outcome, aftermath, knownBugs, advice }
+    const replayed = judgeReplay(candidates, how)
+    const violations = replayed.report.violations.flatMap(({ violation }) => violation ?? [])
+    const ending = trace.incident === undefined ? [] : describeEnding({ ...trace.incident, violations }, isKafka(trace))
+    return { ...replayed, ...describeReplay(replayed), ending, knownBugs: findKnownBugs(replayed, root) }
   })
   for (const [index, result] of results.entries()) {
     if (index > 0) say("")
-    for (const line of formatReplay(result, parseTraceDetail(values), context)) say(line)
+    for (const line of formatReplay(result, parseTraceDetail(values), io)) say(line)
   }
   const drawn = results.map(drawTrace)
   printTraces(form, drawn, io)
@@ -141,7 +145,14 @@ function replayOnModel(
   const documents = results.map(replayToJson)
   if (values.json === true)
     io.out(JSON.stringify(documents.length === 1 ? documents[0] : { results: documents }, null, 2))
-  return pickWorstExitCode(results.map(({ outcome }) => outcome.exitCode))
+  const suites = results.map((result) => {
+    const { trace, report } = result
+    const cases = (trace.incident?.checksAll ? trace.incident.checked : [trace.property.name]).map((name) => ({ name }))
+    const describe = () => formatReplay(result, parseTraceDetail(values), { ...io, hasColour: false })
+    return { name: trace.file, report, cases: markOf(report.verdict) === "?" ? [] : cases, describe }
+  })
+  writeJunit(values.junit, "quorate replay", suites, io)
+  return pickWorstExitCode(results.map(({ report }) => exitCodes[report.verdict]))
 }
 
 /** `--real` reproduces one trace, and shows the real cluster in place of the model's steps. */
@@ -154,31 +165,27 @@ function requireOneTrace([given = "", ...more]: readonly string[], values: Reado
   throw new QuorateError("USAGE", `--${stray}: expected it without --real, because it shows the steps of the model`)
 }
 
-function formatReplay(
-  { trace, judgement, outcome, knownBugs, advice }: ReplayedTrace,
-  shown: TraceDetail,
-  { io }: CommandContext,
-): readonly string[] {
-  const { strong, good, bad } = createStyles(io)
-  const { data, property, model, file, notes } = trace
-  const { verdict, sentences, ending = [] } = outcome
-  const mark = { "✓": good, "✗": bad, "-": strong }[markOf(outcome)](markOf(outcome))
+function formatReplay(result: DescribedReplay, shown: TraceDetail, io: Io): readonly string[] {
+  const { trace, report, says, ending } = result
+  const { data, property, model, file } = trace
   const timeline = isIncident(trace)
-    ? formatIncidentTimeline(trace, violationOf(judgement), shown, io)
-    : formatTraceLines({ ...selectShownParts(trace, judgement), model, property: property.name }, shown, io)
+    ? formatIncidentTimeline(trace, violationOf(result), shown, io)
+    : formatTraceLines({ ...selectShownParts(result), model, property: property.name }, shown, io)
+  const indent = (sentences: readonly string[]) => indentSentences(sentences, io)
   return [
-    ...wrapText(`${file}: ${data.says ?? property.says}`, io.width).map(strong),
-    ...[...describeProfile(trace), ...notes, ...uncheckedNotes(trace)].flatMap((note) =>
-      wrapText(note, io.width, "  "),
-    ),
+    ...wrapText(`${file}: ${data.says ?? property.says}`, io.width).map(createStyles(io).strong),
+    ...indent([...describeProfile(trace), ...report.notes, ...uncheckedNotes(trace)]),
     ...timeline,
     "",
-    ...wrapText(`${mark} ${strong(verdict)}: ${sentences[0] ?? ""}`, io.width, "", "  "),
-    ...[...sentences.slice(1), ...knownBugs.flatMap(describeKnownBug), ...(advice?.sentences ?? []), ...ending].flatMap(
-      (sentence) => wrapText(sentence, io.width, "  "),
-    ),
+    ...formatVerdictLines(report, says, io),
+    ...indent([...result.sentences, ...describeAdvice(result), ...ending]),
   ]
 }
+
+const describeAdvice = ({ knownBugs, advice }: DescribedReplay): readonly string[] => [
+  ...knownBugs.flatMap(describeKnownBug),
+  ...(advice?.sentences ?? []),
+]
 
 /** A replay checks only the property of its trace. */
 function uncheckedNotes({ system, property, incident }: LoadedTrace): readonly string[] {
@@ -187,47 +194,25 @@ function uncheckedNotes({ system, property, incident }: LoadedTrace): readonly s
   return others.length === 0 ? [] : [`Not checked, because the trace is about another property: ${others.join(", ")}`]
 }
 
-/** What a replay shows of a trace: the steps that ran, and where they violate the property. */
-function selectShownParts(trace: Trace, judgement: Judgement): Omit<PrintedTrace, "model"> {
-  const isBroken = judgement.kind === "violated"
-  const { healing, unsettledAfter, loop, where = trace.data.where ?? {} } = isBroken ? judgement : {}
-  return { steps: selectReplayedSteps(trace, judgement), healing, unsettledAfter, loop, where, isBroken }
+/** The violation that the timeline marks. Only a result that fails has one. */
+const violationOf = ({ judgement, report }: Replay): IncidentViolation | undefined =>
+  judgement.kind === "violated" && report.verdict === "violated" ? { ...judgement, length: judgement.step } : undefined
+
+/** What a replay shows of a trace: the steps up to the one that violates the property or reaches the goal. */
+function selectShownParts(result: Replay): Omit<PrintedTrace, "model"> {
+  const { trace, judgement, steps } = result
+  const violation = violationOf(result)
+  const { healing, unsettledAfter, loop, where = trace.data.where ?? {} } = violation ?? {}
+  const end = judgement.kind === "reached" ? judgement.step : violation?.length
+  return { steps: steps.slice(0, end), healing, unsettledAfter, loop, where, isBroken: violation !== undefined }
 }
 
-function drawTrace({ trace, judgement, outcome, knownBugs, advice }: ReplayedTrace): DrawnTrace {
+function drawTrace(result: DescribedReplay): DrawnTrace {
+  const { trace, report, says, sentences, ending } = result
   const { data, property, model, system, config, file } = trace
-  const { verdict, sentences, ending = [] } = outcome
-  const notes = [
-    ...sentences,
-    ...describeProfile(trace),
-    ...knownBugs.flatMap(describeKnownBug),
-    ...(advice?.sentences ?? []),
-    ...ending,
-  ]
-  const caption = { says: data.says ?? property.says, verdict: `${markOf(outcome)} ${verdict}`, notes }
-  if (isIncident(trace)) {
-    const says = trace.incident.plan.file.about ?? sentences[0] ?? ""
-    return drawIncidentTrace(trace, violationOf(judgement), { ...caption, says })
-  }
-  return {
-    ...selectShownParts(trace, judgement),
-    ...caption,
-    model,
-    system,
-    config,
-    property: property.name,
-    source: file,
-  }
-}
-
-const isIncident = (trace: LoadedTrace): trace is IncidentTrace & LoadedTrace => trace.incident !== undefined
-
-const violationOf = (judgement: Judgement): IncidentViolation | undefined =>
-  judgement.kind === "violated" ? { ...judgement, length: judgement.step } : undefined
-
-/** The steps that still run, up to the one that violates the property or reaches the goal. */
-function selectReplayedSteps({ data: { steps } }: Trace, judgement: Judgement): Trace["data"]["steps"] {
-  const leftOut = "leftOut" in judgement ? judgement.leftOut.map(({ index }) => index) : []
-  const end = "step" in judgement ? judgement.step : steps.length
-  return steps.filter((_, index) => !leftOut.includes(index)).slice(0, end)
+  const notes = [says, ...sentences, ...describeProfile(trace), ...describeAdvice(result), ...ending]
+  const caption = { says: data.says ?? property.says, verdict: `${markOf(report.verdict)} ${report.verdict}`, notes }
+  if (isIncident(trace))
+    return drawIncidentTrace(trace, violationOf(result), { ...caption, says: trace.incident.plan.file.about ?? says })
+  return { ...selectShownParts(result), ...caption, model, system, config, property: property.name, source: file }
 }

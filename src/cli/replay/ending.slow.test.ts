@@ -1,9 +1,8 @@
 // What an operator reads: the timeline of an incident, the state at its end, and its picture.
 
-import { readFileSync } from "node:fs"
-import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
+import { recommended } from "../../../test/helpers/incidents.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { expectTranscript } from "../../../test/helpers/transcript.ts"
 import { packageRoot } from "../../support/package-root.ts"
@@ -11,7 +10,7 @@ import { packageRoot } from "../../support/package-root.ts"
 const root = toyRoot()
 
 const save = (file: object | string) =>
-  fileIn(root, "incident.yaml", typeof file === "string" ? file : JSON.stringify(file))
+  fileIn(root, "incident.yaml", typeof file === "string" ? file : JSON.stringify(recommended(file)))
 const replay = (file: object | string, ...words: readonly string[]) =>
   quorate(packageRoot, ["replay", save(file), ...words], { width: 120 }, undefined, systems)
 
@@ -20,14 +19,15 @@ const resultOf = (file: object | string, ...words: readonly string[]) =>
 const troublesOf = (file: object) =>
   resultOf(file).ending.troubles.map(({ kind, subject }: Record<string, string>) => `${kind}: ${subject}`)
 
-describe("the README's incident", () => {
-  const file =
-    readFileSync(join(packageRoot, "README.md"), "utf8").match(/```yaml\n(model: \w+\nevents:.*?)```/s)?.[1] ?? ""
+describe("an incident in which all replicas crash, and one loses its disk", () => {
+  const file = {
+    model: "kraft",
+    events: ["write", "crash 2", "crash 3", "crash 1", "lose-disk 1", "restart 2", "restart 3"],
+  }
 
-  test("fits 40 lines, shows the records of each broker, and has no other topic", async () => {
-    const { out } = await expectTranscript("transcripts/readme-incident.txt", ["replay", save(file)])
-    expect(out.trimEnd().split("\n").length).toBeLessThanOrEqual(40)
-    expect(out).not.toContain("payments")
+  test("fits a screen, and shows the records of each broker", async () => {
+    const { out } = await expectTranscript("transcripts/all-crash.txt", ["replay", save(file)])
+    expect(out.trimEnd().split("\n").length).toBeLessThanOrEqual(44)
     expect(out).toContain("Lost: r1")
   })
 
@@ -40,11 +40,7 @@ describe("the README's incident", () => {
   })
 
   test("has its events, its loss and its end in --mermaid", async () => {
-    const { out } = await expectTranscript("transcripts/readme-incident-mermaid.txt", [
-      "replay",
-      save(file),
-      "--mermaid",
-    ])
+    const { out } = await expectTranscript("transcripts/all-crash-mermaid.txt", ["replay", save(file), "--mermaid"])
     expect(out).toContain("Lost: r1")
   })
 
@@ -177,7 +173,7 @@ test("the largest cluster runs", () => {
 test("the state after the last event is not called the end, if the timeline goes on", async () => {
   const events = ["create-topic payments", "partition-network 3 zookeeper", "delete-topic payments"]
   const topics = { orders: {}, payments: { replicationFactor: 2, exists: false } }
-  const file = save({ model: "cluster", config: { kafka: { topics } }, events })
+  const file = save({ model: "cluster", config: { kafka: { topics } }, property: "bootstrap-answers-agree", events })
   const { out } = await expectTranscript("transcripts/timeline-goes-on.txt", ["replay", file])
   expect(out).not.toContain("At the end")
 })

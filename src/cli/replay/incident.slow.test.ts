@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
+import { recommended } from "../../../test/helpers/incidents.ts"
 import { fileIn, quorate, quorateLive, toyDemonstration, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { expectTranscript } from "../../../test/helpers/transcript.ts"
 import { createPlan } from "../../commands/real-replay/reproduce/planner.ts"
@@ -9,10 +10,10 @@ import { loadIncident } from "../../incidents/load.ts"
 import { clusterUsages, ensembleUsages } from "../../serve/faults/usages.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { readDocument } from "../../support/yaml/document.ts"
-import { chooseRealSubject } from "./incident.ts"
+import { chooseRealSubject } from "./real-subject.ts"
 
 const root = toyRoot()
-const save = (file: object) => fileIn(root, "incident.yaml", JSON.stringify(file, null, 1))
+const save = (file: object) => fileIn(root, "incident.yaml", JSON.stringify(recommended(file), null, 1))
 const replay = (file: object, ...words: readonly string[]) =>
   quorate(packageRoot, ["replay", save(file), ...words], { width: 1_000 }, toyDemonstration, systems)
 const resultOf = (file: object, ...words: readonly string[]) => JSON.parse(replay(file, "--json", ...words).out)
@@ -29,6 +30,7 @@ const kafkaIn =
 const kraft = kafkaIn("kraft")
 const lostOf = (result: { lost: { record: string }[] }) => result.lost.map(({ record }) => record)
 const unclean = { "unclean.leader.election.enable": true }
+const givesUp = { "enable.idempotence": false, retries: 0 }
 const uncleanLoss = ["write", "crash 3", "write", "crash 2", "crash 1", "restart 3"]
 const acks1Loss = [["hold-leader 1", "write acks=1", "crash 1"]]
 
@@ -56,9 +58,9 @@ describe.each([
     expect(fixed.checked).toEqual(expect.arrayContaining(["acknowledged-records-survive", "replicas-catch-up"]))
   })
 
-  test("names an allowed loss, which settling between the events avoids", async () => {
+  test("fails for a loss with acks=1, which settling between the events avoids", async () => {
     const { code, out } = await expectTranscript(allowedLoss, ["replay", save(incident(acks1Loss))])
-    expect([code, out]).toEqual([0, expect.stringContaining("allowed-loss: r1 is lost")])
+    expect([code, out]).toEqual([1, expect.stringContaining("✗ violated: r1 is lost")])
     expect(resultOf(incident(["write acks=1", "crash 1"]))).toMatchObject({ verdict: "passed", lost: [] })
   })
 
@@ -69,7 +71,7 @@ describe.each([
 
   test("goes on after a write that fails, and retries one that went to a former leader", async () => {
     const events = ["move orders-0 3", "write", "crash 1", "crash 2", "write", "crash 3", "write", "write"]
-    const { code, out } = await expectTranscript(failedWrites, ["replay", save(incident(events))])
+    const { code, out } = await expectTranscript(failedWrites, ["replay", save(incident(events, givesUp))])
     expect([code, out]).toEqual([0, expect.stringContaining("Not acknowledged: r1, r3.")])
   })
 
@@ -99,7 +101,7 @@ describe.each([
     const result = resultOf(
       incident(["write", ["crash 1", "crash 2", "crash 3"], ["lose-disk 1", "lose-disk 2", "lose-disk 3"]]),
     )
-    expect([result.verdict, lostOf(result)]).toEqual(["allowed-loss", ["r1"]])
+    expect([result.verdict, result.outcome, lostOf(result)]).toEqual(["violated", "allowed-loss", ["r1"]])
   })
 
   test("has a plan for real servers if it loses a record", () => {
@@ -269,6 +271,7 @@ test("a producer that retries forever appears once, and succeeds after the repai
 test("an event that --set makes impossible is skipped, which is no pass", () => {
   const result = resultOf(kraft(["crash 1", "write"]), "--set", "budgets.brokerCrashes=0")
   expect(result).toMatchObject({
+    verdict: "undecided",
     outcome: "avoided",
     events: [{ impossible: "budgets.brokerCrashes is used up" }, { impossible: null }],
   })
@@ -280,7 +283,7 @@ test.each([
   [{ model: "kraft", events: ["write", "create-topic audit"] }, "the default, audit, is created only by event 2"],
   [kraft(["crash"]), "expected crash BROKER, found crash"],
   [kraft(["write ordres"]), "did you mean orders-0?"],
-  [kraft(["write acks=1"], { acks: "all" }), "expected acks=all"],
+  [kraft(["write acks=2"]), "expected acks=all, acks=1 or acks=0"],
   [kraft(["write"], {}, { leader: 4 }), "leader: expected a broker (1, 2, 3), found 4"],
   [kraft([{ action: "CrashBrokr", choice: {} }]), "did you mean CrashBroker?"],
   [{ model: "compaction", events: ["write"] }, "model: expected kraft, cluster or zookeeper"],
@@ -298,7 +301,8 @@ describe("a trace that has only faults and requests as its steps", () => {
   const trace = {
     model: "kraft",
     property: "acknowledged-records-survive",
-    config: { kafka: { topics: ["orders"], ...unclean } },
+    extends: "recommended",
+    config: { kafka: { topics: ["orders"], ...unclean, ...givesUp, produceRequests: 1 } },
     steps,
   }
 
@@ -315,11 +319,11 @@ describe("a trace that has only faults and requests as its steps", () => {
   })
 })
 
-test("a plain trace names a loss that its property allows", async () => {
+test("a plain trace fails for a loss that its property allows", async () => {
   const { data } = load(kafkaIn("cluster")(["write", ["crash 1", "crash 2", "crash 3"], "lose-tail 3", "restart 1"]))
   const file = save({ ...data, property: "acknowledged-records-survive" })
   const { code, out } = await expectTranscript("transcripts/trace-with-allowed-loss.txt", ["replay", file])
-  expect([code, out]).toEqual([0, expect.stringContaining("Lost: r1")])
+  expect([code, out]).toEqual([1, expect.stringContaining("Lost: r1")])
 })
 
 test("pictures show an incident", async () => {

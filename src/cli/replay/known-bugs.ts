@@ -1,29 +1,59 @@
 import { existsSync } from "node:fs"
 import { join } from "node:path"
 import { explainViolation } from "../../commands/bugs/explain-violation.ts"
+import type { Replay } from "../../commands/replay/replay.ts"
+import { shrinkByDroppingSteps, type Violation } from "../../engine/index.ts"
 import { readBugEntry, readBugs } from "../../formats/spec/bugs.ts"
 import { profileIn } from "../../formats/spec/configuration.ts"
 import { type CatalogueBug, toCatalogueBug } from "../../formats/spec/release-bugs.ts"
+import { propertiesByName } from "../../formats/spec/system.ts"
+import type { Trace } from "../../formats/trace/read.ts"
 import { shownStepsMax } from "../../formats/trace/timeline.ts"
 import { findTracedBugId } from "../../formats/trace/traced-bug.ts"
+import type { RunFinding } from "../../incidents/findings/evidence.ts"
 import { describeRemedies } from "../print/known-bug-text.ts"
-import type { ReplayedTrace } from "./outcome.ts"
 
-/** The bug that a trace of the package names. For an incident, or another trace about a release, the bugs that explain its violation. */
-export function findKnownBugs(
-  { trace, judgement }: Pick<ReplayedTrace, "trace" | "judgement">,
+/** The bug that a trace of the package names, and those behind the findings and the stalls of a replay. */
+export function findKnownBugs({ trace, report, advice }: Replay, root: string): readonly CatalogueBug[] {
+  const causes = [...report.violations, ...report.tolerated].flatMap(({ cause }) => ("id" in cause ? cause.id : []))
+  const traced = findTracedBugId(trace.data.says)
+  const isOfRelease =
+    traced === undefined && (trace.incident !== undefined || profileIn(trace.system, trace.config) !== null)
+  const chosen = isOfRelease
+    ? findChosenBugs(
+        report.violations.map((one) => ({ ...one, trace })),
+        root,
+      )
+    : []
+  const ids = [traced ?? [], causes, chosen, advice?.causes ?? []].flat()
+  return readCatalogueBugs([...new Set(ids)], root)
+}
+
+/** Almost any fix derails a long trace, so needless steps are dropped first, within these limits. */
+const dropping = { statesMax: 2_000, stepsMax: 500 } as const
+
+/**
+ * The bugs of other releases behind the unexplained violations, if the file has set their rules by hand. They
+ * explain it to a reader, but are not its cause, because the release does not have them.
+ */
+export function findChosenBugs(
+  findings: readonly (RunFinding & { readonly trace: Trace })[],
   root: string,
-): readonly CatalogueBug[] {
+): readonly string[] {
+  for (const { cause, trace, violation } of findings) {
+    const ids = cause.kind === "within-guarantee" && violation ? explainByCatalogue(violation, trace, root) : []
+    if (ids.length > 0) return ids
+  }
+  return []
+}
+
+function explainByCatalogue(violation: Violation, trace: Trace, root: string): readonly string[] {
   const folder = join(root, "spec/bugs")
-  const id = findTracedBugId(trace.data.says)
-  const traced = readCatalogueBugs(id === undefined ? [] : [id], root)
-  if (traced.length > 0) return traced
-  const isOfRelease = trace.incident !== undefined || profileIn(trace.system, trace.config) !== null
-  if (judgement.kind !== "violated" || !isOfRelease || !existsSync(folder)) return []
-  // Each bug would need another replay of a run that is too long to show.
-  if (trace.incident !== undefined && judgement.step > shownStepsMax) return []
-  const steps = trace.incident === undefined ? trace.data.steps : trace.data.steps.slice(0, judgement.step)
-  return explainViolation({ ...trace.data, steps }, trace, readBugs(folder)).map(({ bug }) => toCatalogueBug(bug))
+  if (violation.length > shownStepsMax || !existsSync(folder)) return []
+  const properties = propertiesByName(trace.system, trace.config).filter(({ name }) => name === violation.property)
+  const task = { model: trace.model, properties, violation, statesMax: dropping.statesMax, shouldStop: () => false }
+  const short = violation.length > dropping.stepsMax ? violation : shrinkByDroppingSteps(task)
+  return explainViolation(short, trace, readBugs(folder)).map(({ bug }) => bug.id)
 }
 
 /** Leaves out the ids that have no entry. */

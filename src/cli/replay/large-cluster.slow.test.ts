@@ -2,6 +2,7 @@
 
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
+import { recommended } from "../../../test/helpers/incidents.ts"
 import { type CommandResult, fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { expectTranscript } from "../../../test/helpers/transcript.ts"
 import { packageRoot } from "../../support/package-root.ts"
@@ -10,7 +11,7 @@ const root = toyRoot()
 
 function save(model: string, kafka: object, events: readonly unknown[]): string {
   const config = { kafka: { "default.replication.factor": 3, "min.insync.replicas": 1, ...kafka } }
-  return fileIn(root, "incident.yaml", JSON.stringify({ model, config, events }))
+  return fileIn(root, "incident.yaml", JSON.stringify(recommended({ model, config, events })))
 }
 
 const replay = (model: string, kafka: object, events: readonly unknown[]) =>

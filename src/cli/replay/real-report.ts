@@ -16,16 +16,12 @@ import { describeMove, formatObservation } from "../../driver/instance/format.ts
 import type { ClusterShape, PartitionView, ServerEvent, TopicRequest } from "../../driver/instance/recording.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import { partitionName } from "../../model/broker/index.ts"
+import { decide } from "../../report/decide.ts"
+import type { Cause, Report } from "../../report/report.ts"
 import { unreachable } from "../../support/errors.ts"
-import { formatCount, formatList, wrapText } from "../../support/text.ts"
-import { exitCodes } from "../exit.ts"
+import { formatCount, formatList } from "../../support/text.ts"
 import { createStyles, type Io } from "../io.ts"
-
-export const realExitCodes = {
-  reproduced: exitCodes.violated,
-  "cannot-be-staged": exitCodes.undecided,
-  differs: exitCodes.unreached,
-} as const satisfies Record<ReproductionResult["answer"], number>
+import { formatVerdictLines } from "./verdict-lines.ts"
 
 export const describeCluster = ({ release, mode, brokers, quorum }: ClusterShape): string =>
   `${release} with ${formatCount(brokers, "broker")} and ${formatCount(quorum, mode === "kraft" ? "KRaft controller" : "ZooKeeper server")}`
@@ -158,15 +154,31 @@ function describeResult(result: ReproductionResult): readonly [verdict: string, 
   }
 }
 
-export function formatRealResult(result: ReproductionResult, io: Io): readonly string[] {
-  const { strong, bad } = createStyles(io)
-  const [verdict, why] = describeResult(result)
-  const mark = result.answer === "reproduced" ? bad("✗") : strong("-")
-  return [
-    ...wrapText(`${mark} ${strong(verdict)}: ${why}`, io.width, "", "  "),
-    ...(result.answer === "differs" ? result.deviations.flatMap(formatDeviationLines) : []),
-  ]
+/**
+ * What real servers have shown fails, whatever the file accepts, because the run has no other aim. If they differ from
+ * the model, they have not reached the violation.
+ */
+export function decideReal(
+  trace: Trace,
+  result: ReproductionResult,
+  { findCause, notes }: { readonly findCause: () => Cause; readonly notes: readonly string[] },
+): Report {
+  const says = describeResult(result).join(": ")
+  const report = decide({
+    faults: "given",
+    strict: true,
+    findings: result.answer === "reproduced" ? [{ property: trace.property.name, says, cause: findCause() }] : [],
+    doubts: result.answer === "cannot-be-staged" ? [{ kind: "notOnRealServers", says }] : [],
+    notes,
+    otherwise: "unreached",
+  })
+  return { ...report, outcome: result.answer }
 }
+
+export const formatRealResult = (result: ReproductionResult, report: Report, io: Io): readonly string[] => [
+  ...formatVerdictLines(report, describeResult(result).join(": "), io),
+  ...(result.answer === "differs" ? result.deviations.flatMap(formatDeviationLines) : []),
+]
 
 /** What `replay --real --json` prints. */
 export const realToJson = (
@@ -174,13 +186,13 @@ export const realToJson = (
   plan: ReproductionPlan | ReproductionObstacle,
   executed: readonly ExecutedMove[],
   result: ReproductionResult,
+  report: Report,
 ) => ({
-  verdict: result.answer,
+  ...report,
   trace: trace.file,
   model: trace.system.name,
   property: trace.property.name,
   cluster: isObstacle(plan) ? null : plan.cluster,
-  notes: [...trace.notes, ...(plan.notes ?? [])],
   step: stepOf(result),
   says: describeResult(result).join(": "),
   differences: result.answer === "differs" ? result.deviations : [],

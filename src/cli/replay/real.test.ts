@@ -13,7 +13,13 @@ const file = (): string => traceFile("acknowledged-records-survive", uncleanElec
 test("a trace that cannot run on real servers starts no server", async () => {
   const { code, out, err } = await replay("lingering-leader", "--real", "--json")
   expect(code).toBe(2)
-  expect(JSON.parse(out)).toMatchObject({ verdict: "cannot-be-staged", step: 1, cluster: null, rounds: [] })
+  expect(JSON.parse(out)).toMatchObject({
+    verdict: "undecided",
+    outcome: "cannot-be-staged",
+    step: 1,
+    cluster: null,
+    rounds: [],
+  })
   expect(err).toContain("cannot run on real servers at step 1: RemoveVoter voter 1")
 })
 

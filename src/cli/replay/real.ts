@@ -10,21 +10,26 @@ import { type ExecutedMove, type ReproductionResult, runPlan } from "../../comma
 import { planOrSubstitute } from "../../commands/real-replay/reproduce/substitute.ts"
 import type { RecordedRound } from "../../driver/instance/recording.ts"
 import type { Trace } from "../../formats/trace/read.ts"
+import type { Cause } from "../../report/report.ts"
 import { wrapText } from "../../support/text.ts"
-import { exitInterrupted } from "../exit.ts"
+import { exitCodes, exitInterrupted } from "../exit.ts"
 import { createStyles, type Io } from "../io.ts"
+import { writeJunit } from "../print/junit-report.ts"
 import {
+  decideReal,
   describeCluster,
   formatPlannedMove,
   formatRealResult,
   formatRoundLines,
-  realExitCodes,
   realToJson,
 } from "./real-report.ts"
 
 export interface RealReplayOptions {
   readonly release: string | undefined
   readonly isJson: boolean
+  readonly junit?: string | undefined
+  /** Why the model has the violation. It is asked only if real servers have it too. */
+  readonly findCause: () => Cause
   /** Why the trace cannot run on real servers, if that is known already. */
   readonly obstacle?: string | undefined
 }
@@ -40,7 +45,7 @@ type Say = (lines: readonly string[]) => void
 /** `quorate replay TRACE --real`: reproduces a trace on a local cluster, and compares it with the model after each event. */
 export async function replayReal(
   given: Trace,
-  { release, isJson, obstacle }: RealReplayOptions,
+  { release, isJson, junit, findCause, obstacle }: RealReplayOptions,
   io: Io,
 ): Promise<number> {
   const say: Say = (lines) => {
@@ -59,9 +64,11 @@ export async function replayReal(
         complain,
       )
   if (result === undefined) return exitInterrupted
-  say(["", ...formatRealResult(result, io)])
-  if (isJson) io.out(JSON.stringify(realToJson(trace, plan, executed, result), null, 2))
-  return realExitCodes[result.answer]
+  const report = decideReal(trace, result, { findCause, notes: [...trace.notes, ...(plan.notes ?? [])] })
+  say(["", ...formatRealResult(result, report, io)])
+  if (isJson) io.out(JSON.stringify(realToJson(trace, plan, executed, result, report), null, 2))
+  writeJunit(junit, "quorate replay --real", [{ name: trace.file, report }], io)
+  return exitCodes[report.verdict]
 }
 
 /**

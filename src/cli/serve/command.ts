@@ -13,7 +13,7 @@ import { noteRelease } from "../print/release-note.ts"
 import { runConsole } from "./console.ts"
 import { clusterConsoleHelp, ensembleConsoleHelp, serveHelp } from "./help.ts"
 import { formatListeners, listenerFlags, parseListenerOptions } from "./listeners.ts"
-import { clusterFlags, parseClusterOptions } from "./options.ts"
+import { clusterFlags, describeSetup, parseClusterOptions } from "./options.ts"
 
 const ensembleFlags = [
   ...Object.keys(commonOptions),
@@ -43,10 +43,10 @@ export function serve(args: readonly string[], { io, help }: Pick<CommandContext
       `--${ofKafka} is for Kafka, and --zookeeper serves ZooKeeper alone. Leave one of them out`,
     )
   const log = (line: string): void => io.err(escapeControlCharacters(line))
+  const described = parseClusterOptions({ port: servers ? "2181" : "9092", ...values }, log)
   const options: ClusterOptions = {
-    ...parseClusterOptions({ port: servers ? "2181" : "9092", ...values }, log),
+    ...described.options,
     ...parseListenerOptions(values),
-    controllers: parseWholeNumber("controllers", values.controllers, 1, 5),
     http: parseWholeNumber("http", values.http, 0, 65535),
     httpHost: values["http-host"],
     memory: parseMemorySize("memory", values.memory),
@@ -57,7 +57,7 @@ export function serve(args: readonly string[], { io, help }: Pick<CommandContext
   return startCluster(options).then(async (cluster) => {
     try {
       if (!writeCa(cluster, values["write-ca"], io)) return exitUnwritable
-      announce(cluster, values.kafka, values.json === true, io)
+      announce(cluster, described, values.json === true, io)
       return await runConsole(cluster, clusterConsoleHelp, io)
     } finally {
       await cluster.stop()
@@ -78,7 +78,12 @@ function writeCa({ listeners }: ServedCluster, file: string | undefined, io: Io)
 }
 
 /** Scripts wait for the first line on stdout. */
-function announce(cluster: ServedCluster, kafka: string | undefined, isJson: boolean, io: Io): void {
+function announce(
+  cluster: ServedCluster,
+  { options: { kafka }, hasClusterFiles }: ReturnType<typeof parseClusterOptions>,
+  isJson: boolean,
+  io: Io,
+): void {
   const { url, brokers, bootstrapServers, httpUrl, ca } = cluster
   // Fixtures without a JSON parser search the line for a name, so a single listener must not repeat its fields.
   const listeners = Object.keys(cluster.listeners).length > 1 ? cluster.listeners : undefined
@@ -87,6 +92,7 @@ function announce(cluster: ServedCluster, kafka: string | undefined, isJson: boo
   noteRelease(kafka, io)
   const release = kafka === undefined ? "the newest Kafka" : `Kafka ${parseReleaseName(kafka)?.version}`
   io.err(`${formatCount(brokers.length, "broker")} with the rules of ${release}: bootstrap.servers=${bootstrapServers}`)
+  io.err(describeSetup(hasClusterFiles))
   for (const line of formatListeners(cluster)) io.err(line)
   const lacks = cluster.protocol.startsWith("SASL") ? "ACLs" : "authentication"
   io.err(`This cluster is for tests: it keeps everything in memory, and has no ${lacks}. Type crash 1, help or quit.`)

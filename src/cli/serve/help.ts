@@ -33,14 +33,15 @@ Options
                          topic settings can follow: prices:1:cleanup.policy=compact
   --kafka RELEASE        behave like this Kafka release, such as 3.9 (default: the newest)
   --set KEY=VALUE        a broker setting, also as KAFKA_KEY, or a model rule (see quorate rules); may be repeated
-  --set-file FILE        read broker settings from a Compose file with its .env, an env file or a server.properties
+  --set-file FILE        serve the cluster that these files describe, such as a Compose file or a server.properties:
+                         all that quorate survive reads. Without it, the cluster has the setup recommended
   --http PORT            serve an HTTP API to inject faults, read records and stop. 0 picks a free port (default: off)
   --memory SIZE          the memory limit for records (default 512m)
   --json                 print the addresses as one line of JSON
 
 Listeners and security
   --host ADDRESS         the listen address (default 127.0.0.1)
-  --http-host ADDRESS    the listen address of the HTTP API, which has no TLS (default: --host)
+  --http-host ADDRESS    the listen address of the HTTP API, which has no TLS (default 127.0.0.1, whatever --host is)
   --advertise ADDRESS    the HOST that clients connect to (default: --host), or HOST:PORT if broker 1's port is mapped.
                          NAME://HOST[:PORT] is for that --listener; may be repeated
   --listener LISTENER    a listener beside the main one, as NAME://HOST:PORT, with one port per broker; may be repeated.

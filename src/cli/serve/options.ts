@@ -1,9 +1,12 @@
+import { withClusterFiles } from "../../serve/cluster-files.ts"
+import { describeIgnored } from "../../serve/given-settings.ts"
+import { sizeLimits } from "../../serve/options.ts"
 import { parseSettings } from "../../serve/pasted-settings.ts"
 import type { ClusterOptions, TopicOptions } from "../../serve/types.ts"
 import { groupBy } from "../../support/collections.ts"
 import { flagError } from "../../support/option-error.ts"
 import { type parse, parseWholeNumber } from "../input/arguments.ts"
-import { readSettingsFiles } from "./settings-file.ts"
+import { readEnsembleSettings, sortSettingsFiles } from "./settings-file.ts"
 
 /** The options that describe a served cluster. */
 export const clusterFlags = {
@@ -43,28 +46,39 @@ function parseTopic(text: string): readonly [string, TopicOptions] {
   ]
 }
 
+type ClusterValues = ReturnType<typeof parse<typeof clusterFlags>>["values"] & {
+  readonly controllers?: string | undefined
+  readonly zookeeper?: string | undefined
+}
+
+/** The options of a served cluster, with all that its files say. `note` gets what they leave open, or what has no effect. */
 export function parseClusterOptions(
-  {
-    port,
-    brokers,
-    topic = [],
-    kafka,
-    set = [],
-    "set-file": files = [],
-  }: ReturnType<typeof parse<typeof clusterFlags>>["values"],
+  { port, brokers, controllers, zookeeper, topic = [], kafka, set = [], "set-file": given = [] }: ClusterValues,
   note?: (line: string) => void,
-): ClusterOptions {
+): { readonly options: ClusterOptions; readonly hasClusterFiles: boolean } {
   const topics = topic.flatMap((text) => text.split(betweenTopics)).map(parseTopic)
   for (const [name, same] of groupBy(topics, ([one]) => one))
     if (same.length > 1) throw flagError("topic", `expected each topic once, found ${name} twice`)
-  return {
+  const files = sortSettingsFiles(given)
+  const own = {
     port: parseWholeNumber("port", port, 0, 65535),
-    brokers: parseWholeNumber("brokers", brokers, 1, 7),
+    brokers: parseWholeNumber("brokers", brokers, 1, sizeLimits.brokers),
+    controllers: parseWholeNumber("controllers", controllers, 1, sizeLimits.controllers),
     topics: Object.fromEntries(topics),
     kafka,
-    set: Object.assign(
-      readSettingsFiles(files, note),
-      ...set.map((text) => parseSettings(text, "--set", { flag: "set" })),
-    ),
+    set: Object.assign({ ...files.set }, ...set.map((text) => parseSettings(text, "--set", { flag: "set" }))),
   }
+  const hasClusterFiles = files.paths.length + Object.keys(files.texts).length > 0
+  if (!hasClusterFiles) return { options: own, hasClusterFiles }
+  if (zookeeper !== undefined)
+    return { options: { ...own, set: { ...readEnsembleSettings(files), ...own.set } }, hasClusterFiles }
+  const { options, ignored } = withClusterFiles(files.paths, files.texts, { ...own, log: note })
+  if (ignored.length > 0) note?.(describeIgnored(ignored))
+  return { options: { ...options, log: undefined }, hasClusterFiles }
 }
+
+/** Says where the replication settings come from. */
+export const describeSetup = (hasClusterFiles: boolean): string =>
+  hasClusterFiles
+    ? "It has the settings of your files, and Kafka's defaults for what they omit."
+    : "It has the setup recommended: up to 3 replicas, and min.insync.replicas=2 if there are 3. --set-file FILE serves your own."

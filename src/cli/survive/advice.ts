@@ -2,12 +2,12 @@
 // are the cells of the failure table that get better or worse, each with its row (`fails`) and its column (`what`).
 // `meets` lists the failed requirements that the change satisfies.
 import type { CellDifference, SurvivalAdvice } from "../../commands/survive/advice.ts"
+import { formatNames } from "../../commands/survive/sentences.ts"
 import type { Survival } from "../../commands/survive/survival.ts"
 import { groupBy } from "../../support/collections.ts"
 import { formatCount, formatList, wrapText } from "../../support/text.ts"
 import { createStyles, type Io } from "../io.ts"
 import { isUnavoidable } from "./table.ts"
-import { formatNames } from "./text.ts"
 
 /** What clients can do if a column of the table is ok. The column of the records has the name of what is kept. */
 const ofKafka = {

@@ -1,6 +1,10 @@
+import { lossNames } from "../../commands/survive/findings.ts"
 import { type LiveOptions, optionLimits } from "../../commands/survive/options.ts"
+import { checkBugId } from "../../deployment/known-bugs.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { parse, parseDuration, parseWholeNumber } from "../input/arguments.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
+import { flagError } from "../../support/option-error.ts"
+import { parse, parseDuration, parseNames, parseWholeNumber, reportOptions } from "../input/arguments.ts"
 
 export const parseSurviveArguments = (args: readonly string[]) =>
   parse("survive", args, {
@@ -15,7 +19,9 @@ export const parseSurviveArguments = (args: readonly string[]) =>
     cluster: { type: "string" },
     "compose-profile": { type: "string", multiple: true },
     require: { type: "string", multiple: true },
+    accept: { type: "string", multiple: true },
     events: { type: "string" },
+    ...reportOptions,
     all: { type: "boolean" },
     html: { type: "string" },
     "trace-dir": { type: "string" },
@@ -25,6 +31,18 @@ export const parseSurviveArguments = (args: readonly string[]) =>
   })
 
 export type SurviveFlags = ReturnType<typeof parseSurviveArguments>["values"]
+
+function parseAccepted(names: readonly string[]): Pick<LiveOptions, "allowedLosses" | "knownBugs"> {
+  const knownBugs = names.filter((name) => !lossNames.includes(name))
+  const unknown = knownBugs.find((id) => checkBugId(id) !== undefined)
+  if (unknown !== undefined)
+    throw flagError(
+      "accept",
+      `expected the id of a known bug or the name of a loss, found ${unknown}${formatSuggestion(unknown, lossNames)}`,
+    )
+  const losses = names.filter((name) => lossNames.includes(name))
+  return { allowedLosses: Object.fromEntries(losses.map((name) => [name, ["affected"]])), knownBugs }
+}
 
 const isUrl = (word: string): boolean => /^\w+:\/\//.test(word)
 
@@ -44,6 +62,7 @@ export function toSurviveInput(
     files: files.length > 0 ? files : undefined,
     composeProfiles: values["compose-profile"],
     require: values.require,
+    ...parseAccepted(parseNames(values.accept) ?? []),
     events: parseWholeNumber("events", values.events, 1, optionLimits.events),
     brokers: parseWholeNumber("brokers", values.brokers, 0, optionLimits.brokers),
     replicationFactor: parseWholeNumber("replication", values.replication, 1, optionLimits.replicationFactor),

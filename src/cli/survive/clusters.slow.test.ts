@@ -89,7 +89,7 @@ describe("combined nodes", () => {
 
   test("any broker may lead, not only the one with the controller", () => {
     const nodes = kraftNodes([combined, "broker"], () => ({ KAFKA_DEFAULT_REPLICATION_FACTOR: 2 }))
-    expect(survive(compose(nodes), "--all").out).toMatch(/✗ With acks=1, a single broker failure can lose/)
+    expect(survive(compose(nodes), "--all").out).toMatch(/^- With acks=1, a single broker failure can lose/m)
   })
 })
 
@@ -100,7 +100,7 @@ test("the search for lost records covers each kind of topic, and an indented row
     "--events",
     "4",
   )
-  expect(out).toMatch(/✗ Brokers that fail and come back can lose .* \(clicks\):\n +1 +broker 8 fails +leader 5/)
+  expect(out).toMatch(/✗ Brokers that fail and come back can lose .* \(clicks\):\n +1 +broker 5 fails +leader 8/)
   expect(out).toContain("clicks (replication factor 2 · min.insync.replicas=1 · unclean election on) differs:")
   expect(out.slice(out.indexOf("differs:"))).toMatch(/\nrolling restart .*\n {2}without waiting/)
   expect(survive(safeTopics, "--events", "4").out).toMatch(

@@ -17,7 +17,7 @@ test("survive describes the cluster, and prints a table, the stories and what is
     "✓ Brokers that fail and come back lose no acknowledged record, in any sequence of up to 3 events",
   )
   expect(out).toMatch(
-    /✗ With acks=1, [^:]*\(topics\s+with\s+the\s+defaults\):\n +1 +a record is written with acks=1[^✗]*leader 2, ISR 2,3: the record is lost/,
+    /\n- With acks=1, [^:]*\(topics\s+with\s+the\s+defaults\):\n +1 +a record is written with acks=1[^✗]*leader 2, ISR 2,3: the record is lost/,
   )
   expect(out).toMatch(/^ {2}quorate check FILE, with the cluster's files/m)
   expect(out).toContain("✓ Survives any broker")
@@ -40,7 +40,7 @@ test("survive names the settings that it read, with their lines, and explains th
   expect(flat).toContain("back in sync within delete.retention.ms: 90 minutes (topics with the defaults)")
   expect(out).toMatch(/^1 broker +ok, on 1 replica +ok +ok +kept +STOP +STOP$/m)
   expect(flat).toContain("Consumer groups depend on __consumer_offsets (replication factor 1 · min.insync.replicas=1)")
-  expect(code).toBe(0)
+  expect(code).toBe(1)
 })
 
 test("--json prints the same as data", () => {
@@ -67,23 +67,23 @@ describe("a mistake is said with what is right", () => {
   })
 })
 
-test("the verdict and the advice come first, and a story begins at the present state", () => {
+test("the verdict and the advice come first, and a timeline begins at the present state", () => {
   const { out } = survive(
     fileIn(root, "two-down.txt", described("orders", "min.insync.replicas=1", "1,2,3/1")),
     "--events",
     "3",
   )
-  expect(out.split("\n\n").slice(1, 3)).toEqual([
+  expect(out.split("\n\n").slice(2, 4)).toEqual([
     expect.stringMatching(/^✗ Does not survive any broker/),
     expect.stringMatching(/^Smallest change/),
   ])
-  expect(out).toMatch(/1 +broker 1 fails +no leader\n +2 +broker 1 comes back with an empty disk/)
-  expect(out).not.toMatch(/^1 broker cut off|✗ A power failure|With acks=1|Compacted/m)
+  expect(out).toMatch(/2 +broker 1 fails +no leader\n +3 +broker 1 comes back with an empty disk/)
+  expect(out).not.toMatch(/^1 broker cut off|A power failure|With acks=1|Compacted/m)
 })
 
 test("no good word stands for something that was not searched, or cannot be used", () => {
   const { out } = survive("--controllers", "3", "--replication", "1", "--min-isr", "1", "--events", "2", "--all")
-  expect(out).toMatch(/^\? One lost disk[^?]*needs\s+--events 3/m)
-  expect(out).toMatch(/^\? With acks=1, a broker process crash/m)
+  expect(out).toMatch(/^- Brokers that fail[^✓]*needs\s+--events 3/m)
+  expect(out).toMatch(/^- With acks=1, a broker process crash/m)
   expect(survive("--controllers", "3", "--events", "1").out).toMatch(/^2 brokers +STOP +ok +not writable/m)
 })

@@ -1,6 +1,6 @@
+import { formatNames } from "../../commands/survive/sentences.ts"
 import type { Survival } from "../../commands/survive/survival.ts"
 import { formatCount } from "../../support/text.ts"
-import { formatNames } from "./text.ts"
 
 const units = Object.entries({ day: 86_400_000, hour: 3_600_000, minute: 60_000, second: 1000 })
 

@@ -5,13 +5,16 @@ cluster, and reports the effect on writes, reads, topic creation, acknowledged r
 transactions. It also lists the topics at risk, and finds the shortest timelines that lose a record. If the input has
 only ZooKeeper, it judges the ensemble. It also checks that the ids, hosts and ports of the voters let a quorum form.
 
+Without --require, it fails if the cluster does not survive any one broker, or if a weak setting or a bug that a later
+release fixes can lose an acknowledged record. Then the exit code is 1. It is 2 if the input is not enough to decide.
+
 FILE is a file, a folder, a pipe, or - for standard input, up to 128 MB in total. Supported inputs:
   - Docker Compose files, server.properties and zoo.cfg;
   - Kubernetes resources (Strimzi, Confluent, Koperator, StatefulSets), and the values of Bitnami's Helm charts;
   - the output of kafka-topics --describe, kafka-configs --describe, kafka-metadata-quorum describe,
     kafka-broker-api-versions, kcat -L and confluent kafka replica list.
-Each cluster in the input gets its own report. Without input, the cluster has three brokers, replication factor 3,
-min.insync.replicas=2, and three ZooKeeper servers.
+Each cluster in the input gets its own report. Without input, the cluster has three brokers, three ZooKeeper servers,
+replication factor 3 and min.insync.replicas=2.
 
 With a URL, it sends read-only requests to a running cluster. If no broker responds, the exit code is 69.
   --command-config FILE
@@ -36,14 +39,16 @@ Describe the cluster, or override the input to try a change
 Checks and output
   --require TEXT    a failure that the cluster must survive: acks=all writes and consumer groups keep working, and no
                     acknowledged record is lost. Transactions are checked too if the input configures or lists them.
-                    Exits with 1 if the cluster does not survive, or 2 if the input is not enough to decide. TEXT is
+                    Requirements replace the default checks. TEXT is
                     "any broker", "2 brokers", "broker 3", "a rack", "rack eu-1a", "a ZooKeeper server",
                     "a controller", "a disk", "a rolling restart", "a rolling restart without waiting",
                     "a broker cut off from clients", "a site cut off", or several joined by "and". May be repeated
+  --accept NAME     a loss, such as minIsrOne, or a known bug that does not fail the check. May be repeated
   --events N        search for data loss in sequences of up to N events (writes, failures, restarts); 5 by default
   --all             print every table, timeline, note, setting and topic at risk
   --html FILE       also write an HTML report with the table and a diagram of each timeline
   --trace-dir DIR   also save each timeline as a trace, to reproduce on real servers with quorate replay --real
+  --junit FILE      write the result as JUnit XML
   --json            one JSON document on stdout
 
 The cluster settles after each event. Overlapping events can do more harm: quorate check FILE… searches for those.

@@ -1,10 +1,10 @@
+import { formatNames } from "../../commands/survive/sentences.ts"
 import type { InputSummary } from "../../deployment/interpret/interpret.ts"
 import type { UsedSetting } from "../../deployment/interpret/interpretation.ts"
 import { groupBy } from "../../support/collections.ts"
 import { formatLabelled } from "../../support/columns.ts"
 import { formatCount } from "../../support/text.ts"
 import { createStyles, type Io } from "../io.ts"
-import { formatNames } from "./text.ts"
 
 const all = Number.POSITIVE_INFINITY
 

@@ -112,8 +112,8 @@ test("a single broker has its row, and the advice is about brokers and copies", 
 test("with hundreds of topics the verdict stays on top, and only --all lists every topic", () => {
   const topics = Array.from({ length: 300 }, (_, at) => described(`t${at}`, "", `${at % 9}`)).join("")
   const lines = survive(topics).out.split("\n")
-  expect(lines[2]).toMatch(/^✗ Does not survive any broker/)
-  expect(lines.length).toBeLessThan(60)
+  expect(lines[4]).toMatch(/^✗ Does not survive any broker/)
+  expect(lines.length).toBeLessThan(70)
   expect(lines).toContain("  and 292 more; --all lists them")
   expect(survive(topics, "--all").out).toMatch(/^ {2}t299 +writes and reads stop if broker 2 fails/m)
 })

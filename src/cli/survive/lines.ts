@@ -1,7 +1,6 @@
-import type { LossResult } from "../../commands/survive/losses.ts"
 import type { FailureRow } from "../../commands/survive/rows.ts"
 import type { ClusterAnalysis } from "../../commands/survive/survive.ts"
-import { decideDefaultRequirement } from "../../commands/survive/verdict.ts"
+import { describeBounds } from "../../report/text.ts"
 import { formatCommandLine } from "../../support/command-line.ts"
 import { formatCount, wrapText } from "../../support/text.ts"
 import { createStyles, type Io } from "../io.ts"
@@ -12,15 +11,16 @@ import { formatAssumedLines, formatInputSummary, formatNoteLines } from "./input
 import { describeRelease } from "./release.ts"
 import { formatFailureTable, isUnavoidable } from "./table.ts"
 import { describeCluster, explainTable, formatOtherTitle, otherTables } from "./text.ts"
+import { formatTimeline } from "./timeline.ts"
 import {
-  formatCounterexample,
-  formatLossLines,
-  formatRequirementLines,
+  describeVerdict,
+  listLossStatements,
+  listVerdictStatements,
+  type Statement,
   searchesAllOrders,
-  wasSearched,
 } from "./verdicts.ts"
 
-/** The first line breaks between its parts only. */
+/** The title breaks between its parts only. */
 const formatTitleLines = (title: string, width: number): readonly string[] =>
   wrapText(title.replaceAll(/(?<!·) /g, "\0"), width, "", "  ").map((line) => line.replaceAll("\0", " "))
 
@@ -31,16 +31,46 @@ const tablesShown = 3
 const paragraph = (lines: readonly string[]): readonly string[] => (lines.length === 0 ? [] : ["", ...lines])
 const sentence = (text: string, io: Io): readonly string[] => wrapText(text, io.width, "", "  ")
 
-/** What a cluster survives. The verdicts and the advice come first. Without a requirement, the verdict is on any one server. */
-export function formatSurviveReport(analysis: ClusterAnalysis, showsAll: boolean, io: Io): readonly string[] {
-  const { survival, reading } = analysis
+/** The verdict, and then what each cluster survives. */
+export const formatSurviveReport = (all: readonly ClusterAnalysis[], showsAll: boolean, io: Io): readonly string[] => [
+  ...sentence(describeVerdict(all), io).map(createStyles(io).strong),
+  ...all.flatMap((one) => paragraph(formatCluster(one, showsAll, io))),
+]
+
+function formatStatement(
+  statement: Statement,
+  showsTimeline: boolean,
+  { survival }: ClusterAnalysis,
+  io: Io,
+): readonly string[] {
+  const { mark, says, remedies, timeline, ending } = statement
+  const { good, bad } = createStyles(io)
+  const styled = { "✓": good(mark), "✗": bad(mark), "?": bad(mark), "-": mark }[mark]
+  const steps = showsTimeline && timeline !== null ? formatTimeline(timeline, ending, survival, io) : []
+  return [
+    ...sentence(`${styled} ${says}${steps.length === 0 ? "" : ":"}`, io),
+    ...steps,
+    ...remedies.flatMap((text) => wrapText(text, io.width, "  ", "    ")),
+  ]
+}
+
+/** What decides the verdict comes first, and then the advice. */
+function formatCluster(analysis: ClusterAnalysis, showsAll: boolean, io: Io): readonly string[] {
+  const { survival, reading, report } = analysis
   const { atRisk, requirements, advice } = survival
-  const verdicts = requirements.length > 0 ? requirements : [decideDefaultRequirement(analysis)]
+  const statements = listVerdictStatements(analysis, io.program, showsAll ? Number.POSITIVE_INFINITY : 3)
+  const counterexamples = statements.flatMap(({ requires, timeline, ending }) =>
+    requirements.length > 0 && timeline?.length
+      ? [`Counterexample for "${requires}":`, ...formatTimeline(timeline, ending, survival, io)]
+      : [],
+  )
+  const bounds = report.verdict === "passed" ? describeBounds(report) : []
   return [
     ...formatTitleLines(describeCluster(analysis), io.width).map(createStyles(io).strong),
-    ...paragraph(verdicts.flatMap((one) => formatRequirementLines(one, analysis, showsAll, io))),
+    ...paragraph(statements.flatMap((one) => formatStatement(one, one.requires === undefined, analysis, io))),
+    ...bounds.flatMap((text) => sentence(text, io)),
     ...paragraph(advice === null ? [] : formatAdviceLines(advice, survival, io)),
-    ...paragraph(requirements.flatMap((one) => formatCounterexample(one, survival, io))),
+    ...paragraph(counterexamples),
     ...formatTableLines(analysis, showsAll, io),
     ...formatAtRiskLines(atRisk, showsAll, io),
     ...paragraph(formatLossesLines(analysis, showsAll, io)),
@@ -65,7 +95,7 @@ function formatTableLines(analysis: ClusterAnalysis, showsAll: boolean, io: Io):
     ...paragraph(table(rows, cluster.replicationFactor)),
     ...paragraph([
       ...explainTable(analysis).flatMap((text) => sentence(text, io)),
-      // Without files, the first line says it all.
+      // Without files, the title says it all.
       ...(reading.taken.length === 0 ? [] : formatAssumedLines(reading, io)),
       ...formatNoteLines(reading, showsAll, io),
     ]),
@@ -85,24 +115,17 @@ function formatTableLines(analysis: ClusterAnalysis, showsAll: boolean, io: Io):
   ]
 }
 
-/**
- * Whether the short report shows the timeline of a loss. Every cluster loses a record if enough brokers fail before a
- * disk does. So it is shown only if no disk is lost (`failures`), or if the timeline is so short that the disk alone is
- * enough.
- */
-const isNoteworthy = ({ kind, story }: LossResult): boolean => kind === "failures" || (story?.length ?? 0) <= 3
-
 function formatLossesLines(analysis: ClusterAnalysis, showsAll: boolean, io: Io): readonly string[] {
   const { system, losses } = analysis.survival
   if (system === "zookeeper") return showsAll ? formatOverlapLines(analysis, io) : []
-  const shown = losses.filter((loss) => wasSearched(loss) && (showsAll || searchesAllOrders(loss)))
-  const lines = shown.flatMap((loss) => formatLossLines(loss, analysis, showsAll || isNoteworthy(loss), io))
+  const shown = listLossStatements(analysis).filter(({ loss }) => showsAll || searchesAllOrders(loss))
+  const lines = shown.flatMap((one) => formatStatement(one, showsAll, analysis, io))
   const more =
     "--all adds the steps of each data loss, the risks that every cluster has (a power failure, acks=1, a broker cut off from clients), and a command that checks overlapping failures."
   if (!showsAll) return [...lines, ...sentence(more, io)]
   return [
     ...lines,
-    ...(losses.some(({ story }) => story !== null) ? sentence(reproduceHint, io) : []),
+    ...(losses.some(({ timeline }) => timeline !== null) ? sentence(reproduceHint, io) : []),
     "",
     ...formatOverlapLines(analysis, io),
   ]

@@ -4,6 +4,7 @@ import type { ClusterAnalysis } from "../../commands/survive/survive.ts"
 import { formatLocation } from "../../deployment/files/setting.ts"
 import { findLanes } from "../../formats/picture/lanes.ts"
 import type { FailureTable, SurvivalFinding, SurvivalTimeline, SurvivePage } from "../../page/page-data.ts"
+import { markOf } from "../../report/decide.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 import { describeAdvice } from "./advice.ts"
 import { describeRisk } from "./at-risk.ts"
@@ -12,25 +13,17 @@ import { describeUnused } from "./input-summary.ts"
 import { describeRelease } from "./release.ts"
 import { columnsBySystem, isAlarming } from "./table.ts"
 import { describeCluster, explainTable, formatOtherTitle, otherTables } from "./text.ts"
-import {
-  describeLoss,
-  describeRequirement,
-  lossEnding,
-  requirementEnding,
-  wasSearched,
-  whyInconclusive,
-} from "./verdicts.ts"
+import { describeVerdict, listLossStatements, listVerdictStatements, type Statement } from "./verdicts.ts"
 
 /** A page lists so many settings and topics. `--json` has all of them. */
 const listedMost = 500
 
 /** The page of what a cluster survives. */
 export function buildSurvivePage(analysis: ClusterAnalysis): SurvivePage {
-  const { survival, reading } = analysis
+  const { survival, reading, report } = analysis
   const { taken, assumed, ignored, notes } = reading
-  const { cluster, rows, losses, atRisk, requirements, advice } = survival
+  const { cluster, rows, atRisk, advice } = survival
   const { heads, cellsOf } = columnsBySystem[survival.system]
-  const subject = survival.system === "kafka" ? "cluster" : "ensemble"
   // `table` and `finding` add their timelines to this list, and refer to them by index.
   const stories: SurvivalTimeline[] = []
   const table = (
@@ -51,34 +44,24 @@ export function buildSurvivePage(analysis: ClusterAnalysis): SurvivePage {
         says: `What fails: ${title}${names.length === 0 ? "" : `, for ${joinTruncated(names, 3)}`}`,
         ending,
         isBad,
-        picture: drawTimeline(row.story),
+        picture: drawTimeline(row.timeline),
       })
       return { fails, cells: cells.map((cell) => ({ says: cell, isBad: isAlarming(cell) })), story: stories.length - 1 }
     }),
   })
-  const finding = (
-    says: string,
-    title: string,
-    ending: string,
-    story: readonly SurvivalEvent[] | null,
-  ): SurvivalFinding => {
-    if (story === null) return { says, isBad: false, story }
-    stories.push({ says: title, ending, isBad: true, picture: drawTimeline(story) })
-    return { says, isBad: true, story: stories.length - 1 }
+  const finding = ({ mark, says, remedies, requires, ending, timeline }: Statement): SurvivalFinding => {
+    if (timeline === null) return { mark, says, remedies, story: null }
+    const title = requires === undefined ? says : `Required: ${requires}`
+    stories.push({ says: title, ending, isBad: true, picture: drawTimeline(timeline) })
+    return { mark, says, remedies, story: stories.length - 1 }
   }
   const files = [...new Set(taken.map(({ file }) => file))]
-  const unmet = requirements.filter(({ isMet }) => !isMet).map(({ requires }) => requires)
   return {
     kind: "survive",
     title: `What a cluster survives${files.length === 0 ? "" : ` · ${joinTruncated(files, 3)}`} · Quorate`,
     source: joinTruncated(files, 3),
-    verdict:
-      unmet.length > 0
-        ? `✗ This ${subject} ${requirements.some(({ broken }) => broken !== null) ? "does" : "may"} not survive ${unmet.join(", or ")}`
-        : requirements.length > 0
-          ? `✓ This ${subject} survives all required failures`
-          : `What this ${subject} survives`,
-    isBroken: unmet.length > 0,
+    verdict: describeVerdict([analysis]),
+    isBroken: markOf(report.verdict) !== "✓",
     says: describeCluster(analysis),
     settings: taken.slice(0, listedMost).map(({ setting, value, ...place }) => ({
       name: setting,
@@ -108,30 +91,15 @@ export function buildSurvivePage(analysis: ClusterAnalysis): SurvivePage {
         table(formatOtherTitle(other, cluster), other.names, other.rows, other.cluster.replicationFactor),
       ),
     ],
-    findings: [
-      ...requirements.map((one) => ({
-        ...finding(
-          describeRequirement(one, analysis),
-          `Required: ${one.requires}`,
-          requirementEnding(one, survival),
-          one.story,
-        ),
-        isBad: !one.isMet,
-        isOpen: one.doubts.length > 0,
-      })),
-      ...losses.filter(wasSearched).map((loss) => ({
-        ...finding(describeLoss(loss, analysis), describeLoss(loss, analysis), lossEnding, loss.story),
-        isOpen: whyInconclusive(loss, analysis) !== undefined,
-      })),
-    ],
+    findings: [...listVerdictStatements(analysis, "quorate"), ...listLossStatements(analysis)].map(finding),
     advice: advice === null ? [] : describeAdvice(advice, survival),
     stories,
   }
 }
 
 /** The events of a timeline as steps, with the lanes of a trace. */
-function drawTimeline(story: readonly SurvivalEvent[]): SurvivalTimeline["picture"] {
-  const events = story.map(({ event, draw }, index) => {
+function drawTimeline(timeline: readonly SurvivalEvent[]): SurvivalTimeline["picture"] {
+  const events = timeline.map(({ event, draw }, index) => {
     const { kind, after: summary, arrows, happened, before } = draw()
     return {
       number: index + 1,

@@ -25,7 +25,7 @@ describe("the real cluster", () => {
     expect(codes).toEqual([1, 1, 0])
   })
 
-  test("whether a broker may stop now depends on the ISR, and the story has the real ids", () => {
+  test("whether a broker may stop now depends on the ISR, and the timeline has the real ids", () => {
     const topics = described("orders", minimum, "101,102,103/102,101", "103,104,105")
     const gate = (id: number) => survive(topics, "--require", `broker ${id}`)
     expect([101, 102, 103, 104].map((id) => gate(id).code)).toEqual([1, 1, 0, 0])

@@ -6,7 +6,7 @@ import { survive } from "../../../test/helpers/survive/survive-command.ts"
 import { toyRoot } from "../../../test/helpers/toy-io.ts"
 import { readTrace } from "../../formats/trace/read.ts"
 
-test("the story of a requirement becomes a trace that can be staged", () => {
+test("the timeline of a requirement becomes a trace that can be staged", () => {
   const folder = join(toyRoot(), "stories")
   const { out } = survive({}, "--brokers", "2", "--replication", "2", "--require", "any broker", "--trace-dir", folder)
   const file = join(folder, "writes-go-on.yaml")

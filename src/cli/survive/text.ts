@@ -1,5 +1,6 @@
 // The sentences about a cluster that the text report and the page share. `layout` has its servers and topics as the
 // input describes them. A server has a `seat` if it votes in the quorum.
+import { formatNames } from "../../commands/survive/sentences.ts"
 import type { OtherTopics } from "../../commands/survive/survival.ts"
 import type { ClusterAnalysis } from "../../commands/survive/survive.ts"
 import type { ClusterSummary, ReplicationSettings } from "../../deployment/cluster.ts"
@@ -12,15 +13,7 @@ import {
   nameOf,
   racksOf,
 } from "../../deployment/layout.ts"
-import { joinTruncated } from "../../support/nearest.ts"
-import { formatCount, formatNumber, truncateLine } from "../../support/text.ts"
-
-/** A few names out of many. No topic has a longer name than 249 characters. */
-export const formatNames = (names: readonly string[], limit = 3): string =>
-  joinTruncated(
-    names.map((name) => truncateLine(name, 249)),
-    limit,
-  ).replace(/\d+(?= more$)/, (more) => formatNumber(Number(more)))
+import { formatCount, formatNumber } from "../../support/text.ts"
 
 /** A cluster in a line. */
 export function describeCluster({ title, layout, survival: { cluster, topics } }: ClusterAnalysis): string {

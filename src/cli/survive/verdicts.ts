@@ -1,140 +1,114 @@
-// Puts two results of `survive` into words: whether a requirement is met, and whether each cause of data loss can lose
-// a record. In both, `story` is the counterexample, or null, and `covers` lists the topics that were checked. A
-// requirement's `breaches` are its violations, and `broken` is the kind of the worst one.
+// The marked statements of a report, which the text and the page share. Only a violation of the report gets ✗, and only
+// a doubt gets ?, so the worst mark is always the verdict.
+
+import type { SurviveFinding } from "../../commands/survive/findings.ts"
 import type { LossKind, LossResult } from "../../commands/survive/losses.ts"
-import type {
-  RequirementVerdict,
-  RequirementViolation,
-  RequirementViolationKind,
-} from "../../commands/survive/requirement.ts"
+import type { RequirementVerdict } from "../../commands/survive/requirement.ts"
 import type { SurvivalEvent } from "../../commands/survive/runs/timeline-event.ts"
-import type { Survival } from "../../commands/survive/survival.ts"
-import type { ClusterAnalysis } from "../../commands/survive/survive.ts"
+import { describeHarm, describeLoss, describeUnmet } from "../../commands/survive/sentences.ts"
+import { type ClusterAnalysis, combineReports } from "../../commands/survive/survive.ts"
+import { listCheckedVerdicts } from "../../commands/survive/verdict.ts"
 import type { InputSummary } from "../../deployment/interpret/interpret.ts"
 import { configErrorsOf, hasQuorum } from "../../deployment/layout.ts"
-import { defaultTopics } from "../../deployment/topic-classes.ts"
-import { alignColumns, widest } from "../../support/columns.ts"
-import { formatCount, formatList, formatNumber, wrapText } from "../../support/text.ts"
-import { createStyles, type Io } from "../io.ts"
-import { formatNames } from "./text.ts"
+import type { SurvivalFinding } from "../../page/page-data.ts"
+import type { Judged } from "../../report/report.ts"
+import { describeCause, describeRemedies, formatHeadline } from "../../report/text.ts"
+import { formatCommandLine } from "../../support/command-line.ts"
+import { formatCount, formatList, formatNumber } from "../../support/text.ts"
 
-/** What can lose a record, and what it means if nothing does. */
-const kinds: Readonly<Record<LossKind, { readonly can: string; readonly cannot: string }>> = {
-  failures: {
-    can: "Brokers that fail and come back can lose an acknowledged record",
-    cannot: "Brokers that fail and come back lose no acknowledged record",
-  },
-  lostDisk: {
-    can: "One lost disk can lose an acknowledged record",
-    cannot: "One lost disk loses no acknowledged record",
-  },
-  power: {
-    can: "A power failure of all brokers can lose an acknowledged record",
-    cannot: "A power failure of all brokers loses no acknowledged record",
-  },
-  acks1: {
-    can: "With acks=1, a single broker failure can lose an acknowledged record, by design",
-    cannot: "With acks=1, a broker process crash loses no acknowledged record",
-  },
+export interface Statement extends Pick<SurvivalFinding, "mark" | "says" | "remedies"> {
+  readonly timeline: readonly SurvivalEvent[] | null
+  /** What the timeline ends with. */
+  readonly ending: string
+  /** Set if it is about a requirement. */
+  readonly requires?: string
+  /** Set if it is about a way to lose a record. */
+  readonly loss?: LossKind | undefined
 }
 
-/** What a timeline of a loss ends with. */
-export const lossEnding = "the record is lost"
+const lossEnding = "the record is lost"
+
+/** The first line, for all clusters of the input. */
+export function describeVerdict(all: readonly ClusterAnalysis[]): string {
+  const report = combineReports(all)
+  const { violations, tolerated, doubts } = report
+  const subject = all.length === 1 ? `the ${all[0]?.survival.system === "kafka" ? "cluster" : "ensemble"}` : undefined
+  const unique = (texts: readonly string[]): readonly string[] => [...new Set(texts)]
+  if (violations.length > 0) {
+    const unmet = unique(violations.flatMap(({ requires }) => requires ?? []))
+    const others = unique(violations.flatMap(({ requires, cause }) => (requires ? [] : culprits[cause.kind])))
+    const clauses = [
+      ...(unmet.length === 0 ? [] : [`${subject ?? "a cluster"} does not survive ${unmet.join(", or ")}`]),
+      ...(others.length === 0 ? [] : [`${formatList(others)} can lose acknowledged records`]),
+    ]
+    return formatHeadline(report, clauses.join(", and "))
+  }
+  if (doubts.length > 0) return formatHeadline(report, "the input leaves open what can change the verdict")
+  if (tolerated.some(({ because }) => because === "accepted"))
+    return formatHeadline(report, "nothing fails that you have not accepted")
+  const met = unique(
+    all.flatMap((one) => listCheckedVerdicts(one, one.survival.requirements).map(({ requires }) => requires)),
+  )
+  const isSearched = all.some(({ survival }) => survival.requirements.length === 0 && survival.system === "kafka")
+  const kept = isSearched ? " and loses no record within Kafka's guarantee" : ""
+  return formatHeadline(report, `${subject ?? "each cluster"} survives ${formatList(met)}${kept}`)
+}
+
+const culprits = {
+  "weak-setting": "weak settings",
+  "known-bug": "known bugs of the release",
+  "within-guarantee": "failures",
+  "beyond-guarantee": "failures",
+} as const
+
+/** A cluster's files have no key that accepts an outcome, so the command has a flag. */
+export function listRemedies(finding: Judged<SurviveFinding>, program: string): readonly string[] {
+  const { cause } = finding
+  if (cause.kind === "within-guarantee") return describeRemedies(finding)
+  const accept = `--accept ${cause.kind === "known-bug" ? cause.id : cause.loss}`
+  const replay = cause.kind === "known-bug" ? [`See it happen: ${formatCommandLine(program, "replay", cause.id)}`] : []
+  return [...describeRemedies({ ...finding, accept }), ...replay]
+}
+
+/** The requirements, and all else that decides the verdict. They name up to `limit` topics. */
+export function listVerdictStatements(analysis: ClusterAnalysis, program: string, limit = 3): readonly Statement[] {
+  const { survival, report } = analysis
+  const verdicts = listCheckedVerdicts(analysis, survival.requirements)
+  const others = report.violations.filter(({ requires }) => requires === undefined)
+  const doubts = report.doubts.filter(({ says }) => !verdicts.some((one) => one.doubts.includes(says)))
+  const open = `Cannot tell whether a setting allows the loss of a record: ${doubts.map(({ says }) => says).join("; ")}`
+  return [
+    ...verdicts.map((verdict) => stateRequirement(verdict, analysis, program, limit)),
+    ...others.map((one): Statement => {
+      const { says, timeline, loss } = one
+      return { mark: "✗", says, remedies: listRemedies(one, program), timeline, ending: lossEnding, loss }
+    }),
+    ...(doubts.length === 0 ? [] : [{ mark: "?", says: open, remedies: [], timeline: null, ending: "" } as const]),
+  ]
+}
+
+function stateRequirement(
+  { requires, isMet, doubts, breaches, broken, timeline, covers }: RequirementVerdict,
+  analysis: ClusterAnalysis,
+  program: string,
+  limit: number,
+): Statement {
+  const { layout, report } = analysis
+  const common = { requires, timeline, ending: describeHarm(broken ?? "writes", layout), remedies: [] }
+  if (doubts.length > 0)
+    return { ...common, mark: "?", says: `Cannot tell whether it survives ${requires}: ${doubts.join("; ")}` }
+  if (isMet) return { ...common, mark: "✓", says: describeMet(requires, covers, analysis) }
+  const says = describeUnmet(requires, breaches, layout, limit)
+  const violations = report.violations.filter((one) => one.requires === requires)
+  if (violations.length === 0) return { ...common, mark: "-", says: `${says}. You accept that` }
+  // The fix of an outage is the advice, which has its own paragraph.
+  const losses = violations.filter(({ cause }) => cause.kind !== "within-guarantee")
+  return { ...common, mark: "✗", says, remedies: [...new Set(losses.flatMap((one) => listRemedies(one, program)))] }
+}
 
 /** Each ✓ says which topics it covers. */
 const coverage = (topics: readonly string[]): string =>
   topics.length > 3 ? `all ${formatNumber(topics.length)} topics` : formatList(topics)
-
-/** A search that found no topic to begin with says nothing. */
-export const wasSearched = ({ covers }: LossResult): boolean => covers.length > 0
-
-/** Whether all event orders are searched for this kind of loss. The other kinds try one fixed timeline. */
-export const searchesAllOrders = ({ kind }: LossResult): boolean => kind === "failures" || kind === "lostDisk"
-
-/** A write, a failure and a return. */
-const shortestLossLength = 3
-
-/**
- * Why a search that found no loss is inconclusive. Undefined if it is conclusive. A doubt's `gap` is the fact that the
- * input leaves open, such as whether the voters reach each other.
- */
-export function whyInconclusive(
-  loss: LossResult,
-  { survival: { events }, doubts, layout }: ClusterAnalysis,
-): string | undefined {
-  if (loss.story !== null) return undefined
-  if (configErrorsOf(layout).length > 0 && !hasQuorum(layout)) return "the quorum does not form"
-  if (doubts.some(({ gap }) => gap === "reach of voters")) return "the quorum may not form"
-  if (doubts.some(({ gap }) => gap === "unity of voters")) return "the servers may not share one quorum"
-  if (searchesAllOrders(loss) && events < shortestLossLength)
-    return `finding such a loss needs --events ${shortestLossLength} or more`
-  if (loss.kind === "acks1") return "the record is only in one machine's page cache until it is flushed"
-  if (doubts.some(({ gap }) => gap === "topic creation")) return "the controllers have another replication factor"
-  return doubts.some(({ gap }) => !/voters|brokers/.test(gap))
-    ? "some topics or settings are missing from the input"
-    : undefined
-}
-
-/** What the search for one kind of loss found. */
-export function describeLoss(loss: LossResult, analysis: ClusterAnalysis): string {
-  const { kind, story: timeline, topics, covers } = loss
-  if (timeline !== null) return `${kinds[kind].can} (${formatNames(topics)})`
-  const orders = searchesAllOrders(loss)
-    ? `, in any sequence of up to ${formatCount(analysis.survival.events, "event")}`
-    : ""
-  const reason = whyInconclusive(loss, analysis)
-  return `${kinds[kind].cannot}${orders} (${coverage(covers)})${reason === undefined ? "" : `. But ${reason}`}`
-}
-
-/** The same, with its mark. */
-export function formatLossLines(
-  loss: LossResult,
-  analysis: ClusterAnalysis,
-  showsTimeline: boolean,
-  io: Io,
-): readonly string[] {
-  const { good, bad } = createStyles(io)
-  const line = (mark: string, end = ""): readonly string[] =>
-    wrapText(`${mark} ${describeLoss(loss, analysis)}${end}`, io.width, "", "  ")
-  if (loss.story === null) return line(whyInconclusive(loss, analysis) === undefined ? good("✓") : "?")
-  return showsTimeline
-    ? [...line(bad("✗"), ":"), ...formatTimeline(loss.story, lossEnding, analysis.survival, io)]
-    : line(bad("✗"), `, in ${formatCount(loss.story.length, "event")}`)
-}
-
-const violations: Readonly<Record<RequirementViolationKind, string>> = {
-  records: "an acknowledged record is lost",
-  writes: "acks=all writes stop",
-  groups: "consumer groups stop",
-  transactions: "transactions stop",
-}
-
-const violationsBySystem = {
-  kafka: violations,
-  zookeeper: { ...violations, records: "an acknowledged write can be lost", writes: "writes and reads stop" },
-}
-
-/** What a timeline of a requirement that is not met ends with. */
-export const requirementEnding = ({ broken }: RequirementVerdict, { system }: Survival): string =>
-  violationsBySystem[system][broken ?? "writes"]
-
-function formatViolation(
-  { what, topics, partitions, brokenAlready, isBrokenAlready }: RequirementViolation,
-  { system }: Survival,
-  limit: number,
-): string {
-  const old =
-    isBrokenAlready || brokenAlready === 0 ? "" : `, ${formatNumber(brokenAlready)} of them even before anything fails`
-  const where =
-    partitions.length === 0
-      ? ""
-      : ` (${formatCount(partitions.length, "partition")}${old}: ${formatNames(partitions, 2 * limit)})`
-  const isOfClients = what === "groups" || what === "transactions"
-  const of = topics.every((name) => name === defaultTopics)
-    ? ""
-    : ` ${isOfClients ? "because of" : "for"} ${formatNames(topics, limit)}`
-  return `${violationsBySystem[system][what]}${of}${where}${isBrokenAlready ? ", even before anything fails" : ""}`
-}
 
 /**
  * The assumptions that a ✓ names. Those of the form NAME=VALUE are Kafka's defaults, which are certain if the input has
@@ -145,19 +119,7 @@ const listAssumptions = ({ assumed }: InputSummary): readonly string[] =>
     .filter((one) => !one.includes("=") || one.startsWith("min.insync.replicas"))
     .map((one) => one.replace(/^min\.insync\.replicas=\d+$/, "$& as the broker default"))
 
-/** Whether a requirement is met. It names up to so many topics. */
-export function describeRequirement(
-  verdict: RequirementVerdict,
-  { reading, survival, layout }: ClusterAnalysis,
-  limit = 3,
-): string {
-  const { requires, isMet, doubts, breaches: broken, covers } = verdict
-  if (doubts.length > 0) return `Cannot tell whether it survives ${requires}: ${doubts.join("; ")}`
-  if (!isMet) {
-    const configErrors = configErrorsOf(layout).slice(0, limit)
-    const cause = configErrors.length === 0 ? "" : `. Fix the configuration: ${configErrors.join("; ")}`
-    return `Does not survive ${requires}: ${broken.map((one) => formatViolation(one, survival, limit)).join("; ")}${cause}`
-  }
+function describeMet(requires: string, covers: readonly string[], { reading, survival }: ClusterAnalysis): string {
   const guesses = reading.taken.length === 0 ? [] : listAssumptions(reading)
   const assumes = guesses.length === 0 ? [] : [`This assumes ${guesses.join("; ")}`]
   if (survival.system === "zookeeper")
@@ -173,51 +135,73 @@ export function describeRequirement(
   ].join(". ")
 }
 
-/** The same, with its mark. */
-export function formatRequirementLines(
-  verdict: RequirementVerdict,
-  analysis: ClusterAnalysis,
-  showsAll: boolean,
-  io: Io,
-): readonly string[] {
-  const { good, bad } = createStyles(io)
-  const text = describeRequirement(verdict, analysis, showsAll ? Number.POSITIVE_INFINITY : 3)
-  return wrapText(`${verdict.isMet ? good("✓") : bad(verdict.broken === null ? "?" : "✗")} ${text}`, io.width, "", "  ")
+/** What it means if a search finds no loss. */
+const noLoss: Readonly<Record<LossKind, string>> = {
+  failures: "Brokers that fail and come back lose no acknowledged record",
+  lostDisk: "One lost disk loses no acknowledged record",
+  power: "A power failure of all brokers loses no acknowledged record",
+  acks1: "With acks=1, a broker process crash loses no acknowledged record",
 }
 
-/** One way in which a requirement is violated. */
-export const formatCounterexample = (verdict: RequirementVerdict, survival: Survival, io: Io): readonly string[] =>
-  verdict.story?.length
-    ? [
-        `Counterexample for "${verdict.requires}":`,
-        ...formatTimeline(verdict.story, requirementEnding(verdict, survival), survival, io),
-      ]
-    : []
+/** Whether all event orders are searched for this kind of loss. The other kinds try one fixed timeline. */
+export const searchesAllOrders = (kind: LossKind | undefined): boolean => kind === "failures" || kind === "lostDisk"
 
-/** In characters. An event's text gets the room that its number and the partition's state leave. */
-const timelineWidths = { number: 5, eventMin: 30, state: 42 } as const
+/** A write, a failure and a return. */
+const shortestLossLength = 3
 
-function formatTimeline(
-  timeline: readonly SurvivalEvent[],
-  ending: string,
-  { system }: Survival,
-  { width, ...io }: Io,
-): readonly string[] {
-  const { bad } = createStyles(io)
-  const places = timeline.map(({ leader, isr }, index) => {
-    const isLast = index === timeline.length - 1
-    const state =
-      leader === null ? "no leader" : `leader ${leader}, ${system === "kafka" ? "ISR" : "quorum"} ${isr.join()}`
-    return isLast ? `${state}: ${bad(ending)}` : state
-  })
-  const most = Math.max(timelineWidths.eventMin, width - timelineWidths.number - timelineWidths.state)
-  const column = Math.min(most, widest(timeline.map(({ event }) => event)))
-  const rows = timeline.flatMap(({ event }, index) =>
-    wrapText(event, column).map((line, at, { length }) => [
-      at === 0 ? `  ${index + 1}` : "",
-      line,
-      at === length - 1 ? (places[index] ?? "") : "",
-    ]),
-  )
-  return alignColumns(rows, { widths: [3, column] })
+/**
+ * Why a search that found no loss is inconclusive. Undefined if it is conclusive. A doubt's `gap` is the fact that the
+ * input leaves open, such as whether the voters reach each other.
+ */
+function whyInconclusive(
+  loss: LossResult,
+  { survival: { events }, doubts, layout }: ClusterAnalysis,
+): string | undefined {
+  if (loss.timeline !== null) return undefined
+  if (configErrorsOf(layout).length > 0 && !hasQuorum(layout)) return "the quorum does not form"
+  if (doubts.some(({ gap }) => gap === "reach of voters")) return "the quorum may not form"
+  if (doubts.some(({ gap }) => gap === "unity of voters")) return "the servers may not share one quorum"
+  if (searchesAllOrders(loss.kind) && events < shortestLossLength)
+    return `finding such a loss needs --events ${shortestLossLength} or more`
+  if (loss.kind === "acks1") return "the record is only in one machine's page cache until it is flushed"
+  if (doubts.some(({ gap }) => gap === "topic creation")) return "the controllers have another replication factor"
+  if (loss.kind === "lostDisk" && doubts.some(({ gap }) => gap === "lowest minimum"))
+    return "min.insync.replicas may be 1"
+  return doubts.some(({ gap }) => !/voters|brokers|lowest minimum/.test(gap))
+    ? "some topics or settings are missing from the input"
+    : undefined
+}
+
+/** What each search for a loss has found, unless it is a violation. A search that had no topic says nothing. */
+export const listLossStatements = (analysis: ClusterAnalysis): readonly Statement[] =>
+  analysis.survival.losses
+    .filter(({ kind, covers }) => covers.length > 0 && !analysis.report.violations.some(({ loss }) => loss === kind))
+    .map((loss) => ({
+      ...stateLoss(loss, analysis),
+      remedies: [],
+      timeline: loss.timeline,
+      ending: lossEnding,
+      loss: loss.kind,
+    }))
+
+function stateLoss(loss: LossResult, analysis: ClusterAnalysis): Pick<Statement, "mark" | "says"> {
+  const { kind, timeline, topics, covers } = loss
+  if (timeline !== null) return { mark: "-", says: `${describeLoss(kind, topics)}${whyTolerated(kind, analysis)}` }
+  const orders = searchesAllOrders(kind)
+    ? `, in any sequence of up to ${formatCount(analysis.survival.events, "event")}`
+    : ""
+  const says = `${noLoss[kind]}${orders} (${coverage(covers)})`
+  const reason = whyInconclusive(loss, analysis)
+  if (reason === undefined) return { mark: "✓", says }
+  return { mark: analysis.report.doubts.length > 0 ? "?" : "-", says: `${says}. But ${reason}` }
+}
+
+function whyTolerated(kind: LossKind, { report, survival: { requirements } }: ClusterAnalysis): string {
+  if (requirements.length > 0)
+    return !searchesAllOrders(kind) || requirements.some(({ broken }) => broken === "records")
+      ? ""
+      : ". That is not among the requirements"
+  const tolerated = report.tolerated.find(({ loss }) => loss === kind)
+  if (tolerated === undefined) return ""
+  return `. ${tolerated.because === "accepted" ? "You accept that" : describeCause(tolerated.cause).slice(0, -1)}`
 }

@@ -8,7 +8,7 @@ import type { TraceOutputFormat } from "../print/picture-options.ts"
 
 /** For `--svg`, `--mermaid` and `--html`. */
 export function drawCounterexample(
-  { difference }: AdapterReport,
+  { violations: [difference] }: AdapterReport,
   form: TraceOutputFormat,
   html: string | undefined,
   io: Io,

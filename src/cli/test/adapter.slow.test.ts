@@ -20,7 +20,9 @@ test("a difference is saved, and replays", async () => {
   const file = `${root}/run.json`
   const found = await run("", ["--save", file])
   expect([found.code, found.out]).toEqual([1, expect.stringContaining(`test --adapter --replay ${file} -- `)])
-  const { difference } = JSON.parse((await run("", ["--replay", file, "--json"])).out)
+  const {
+    violations: [difference],
+  } = JSON.parse((await run("", ["--replay", file, "--json"])).out)
   expect(difference).toMatchObject({ rule: "minority-acknowledges-no-write", run: { events: { length: 3 } } })
 })
 
@@ -49,7 +51,7 @@ test("misspelled operations and options without effect are refused", async () =>
   })
   expect((await run("", ["--html", "a.html"])).err).toContain("--html draws messages")
   expect((await run("", ["--replay", "a.json", "--workers", "2"])).err).toContain("--workers would have no effect")
-  expect((await run("", ["--junit", "a.xml"])).err).toContain("--junit is for a URL")
+  expect((await run("", ["--record", "a.ndjson"])).err).toContain("--record is for a URL")
   expect((await quorateLive(root, ["test", "--adapter", "--", `${root}/missing`])).err).toContain("cannot be started")
 })
 
@@ -81,7 +83,7 @@ const fail = "reply.failure = 'the log shrinks'"
 test("workers and many clusters change no result", async () => {
   const flags = ["--json", "--save", `${root}/nodes.json`]
   const { out } = await runNodes(fail, flags)
-  expect(JSON.parse(out).difference.detail).toMatch(
+  expect(JSON.parse(out).violations[0].detail).toMatch(
     /^A node fails in receive of <b>log from 1 at node \d: the log shrinks/,
   )
   expect((await runNodes(fail, [...flags, "--workers", "3"])).out).toBe(out)
@@ -122,7 +124,9 @@ posixTest.each([
   ["the program ended with SIGSEGV", "process.kill(process.pid, 'SIGSEGV')"],
 ])("%s is a node's failure, which shrinks and can be known", async (message, crash) => {
   const file = `${root}/crash.json`
-  const { difference } = JSON.parse((await runNodes(crash, ["--save", file, "--json", "--shrink-runs", "12"])).out)
+  const {
+    violations: [difference],
+  } = JSON.parse((await runNodes(crash, ["--save", file, "--json", "--shrink-runs", "12"])).out)
   expect(difference).toMatchObject({ rule: "no-node-fails", detail: expect.stringContaining(message) })
   expect(difference.run.events.length).toBeLessThan(difference.shrunkFrom)
   const { known } = JSON.parse(
@@ -141,7 +145,10 @@ posixTest("a check goes on past a known failure, also if that ends a program wit
   const file = `${root}/abort.json`
   await runNodes(abort, ["--save", file, "--shrink-runs", "0"], true)
   const { out } = await runNodes(abort, ["--known", file, "--runs", "6", "--json"], true)
-  const { known, difference } = JSON.parse(out)
+  const {
+    known,
+    violations: [difference],
+  } = JSON.parse(out)
   expect(known).toMatchObject([{ file, reproduces: true }])
   expect(known[0].runs).toBeGreaterThan(0)
   expect(difference?.rule).not.toBe("no-node-fails")

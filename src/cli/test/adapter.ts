@@ -2,13 +2,13 @@ import { testAdapterProgram } from "../../adapters/check/test-program.ts"
 import { adapterDepthMax } from "../../adapters/protocol/options.ts"
 import type { ImplementationOptions } from "../../adapters/protocol/types.ts"
 import type { AdapterReport } from "../../adapters/result/finished-run.ts"
-import { buildId } from "../../support/build-id.ts"
 import { formatCommandLine } from "../../support/command-line.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
-import { exitCodes, exitInterrupted, exitUnwritable } from "../exit.ts"
+import { exitCodes, exitInterrupted } from "../exit.ts"
 import { parseDuration, parseNames, parseSeed, parseShard, parseWholeNumber } from "../input/arguments.ts"
 import type { Io } from "../io.ts"
+import { writeJunit } from "../print/junit-report.ts"
 import { checkOutputFiles } from "../print/output-files.ts"
 import { parseOutputFormat } from "../print/picture-options.ts"
 import { newProgressLine } from "../print/progress.ts"
@@ -16,7 +16,7 @@ import { drawCounterexample } from "./adapter-pictures.ts"
 import type { TestArguments } from "./arguments.ts"
 import { adapterFlags } from "./arguments.ts"
 
-const sharedFlags = ["runs", "seed", "timeout", "replay", "known", "save", "budget", "html", "json", "verbose"]
+const sharedFlags = ["runs", "seed", "timeout", "replay", "known", "save", "budget", "html", "junit", "json", "verbose"]
 
 /** One thread drives all copies of the program. Shards go beyond that. */
 const workersMax = 64
@@ -33,7 +33,8 @@ export async function runAdapterTest(command: readonly string[], values: TestArg
       "USAGE",
       "test: --workers would have no effect, because a replay uses one copy of the program",
     )
-  const progress = newProgressLine(io, io.now(), (message: string, seconds) => `… ${Math.round(seconds)} s: ${message}`)
+  const start = io.now()
+  const progress = newProgressLine(io, start, (message: string, seconds) => `… ${Math.round(seconds)} s: ${message}`)
   const options: ImplementationOptions = {
     nodes: parseNames(values.nodes)?.flatMap((size) => parseWholeNumber("nodes", size, 1, 7) ?? []),
     minInsyncReplicas: parseWholeNumber("min-isr", values["min-isr"], 1),
@@ -68,15 +69,13 @@ export async function runAdapterTest(command: readonly string[], values: TestArg
   try {
     const tested = await testAdapterProgram(command, options, { workers, onLog, onSubject }).finally(progress.end)
     const report = addNotes(tested, listLateFlags(command))
-    const text = values.json
-      ? JSON.stringify({ ...report, build: buildId() }, null, 2)
-      : report.text + formatReplay(report, command, values, io)
+    const forPeople = report.text + formatReplay(report, command, values, io)
+    const text = values.json ? JSON.stringify(report, null, 2) : forPeople
+    const input = { name: report.subject, report, seconds: io.now() - start, describe: () => [forPeople] }
+    writeJunit(values.junit, "quorate test --adapter", [{ ...input, describeTolerated: ({ file = "" }) => [file] }], io)
     io[form ? "err" : "out"](text.split("\n").map(escapeControlCharacters).join("\n"))
     if (form || values.html) drawCounterexample(report, form, values.html, io)
-    if (io.isInterrupted()) return exitInterrupted
-    const isUnsaved =
-      values.save !== undefined && report.difference !== undefined && report.difference.file === undefined
-    return isUnsaved ? exitUnwritable : exitCodes[report.verdict]
+    return io.isInterrupted() ? exitInterrupted : exitCodes[report.verdict]
   } catch (error) {
     if (io.isInterrupted()) return exitInterrupted
     throw error
@@ -101,7 +100,7 @@ const addNotes = (report: AdapterReport, notes: readonly string[]): AdapterRepor
 })
 
 function formatReplay(
-  { difference }: AdapterReport,
+  { violations: [difference] }: AdapterReport,
   command: readonly string[],
   { timeout, "skip-rule": skipped = [] }: TestArguments,
   io: Io,

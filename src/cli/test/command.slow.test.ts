@@ -46,7 +46,7 @@ test("Ctrl-C stops the test, which cleans up and reports", async () => {
   let isInterrupted = false
   const io = { isInterrupted: () => (isInterrupted ||= right.paths().length > 2) }
   const { code, out } = await run([right.url, "--budget", "1h"], io)
-  expect([code, out]).toEqual([130, expect.stringMatching(/^\? undecided: .*The test was interrupted/s)])
+  expect([code, out]).toEqual([130, expect.stringMatching(/^\? undecided: .*But the test was interrupted/s)])
   expect(right.paths()).toEqual([])
 })
 
@@ -70,8 +70,8 @@ describe("a mistake is refused before the test begins", () => {
     [["--replay", cases, "--feature", "multi"], 64, "has no case of multi"],
     [["--known", known, "--save", known], 64, "would overwrite the file of --known"],
     [["--html", join(root, "page.txt")], 64, "ends with .html"],
-    [["--junit", join(root, "missing/results.xml")], 65, "there is no folder"],
-    [["--save", root], 65, "found a folder"],
+    [["--junit", join(root, "missing/results.xml")], 74, "there is no folder"],
+    [["--save", root], 74, "found a folder"],
     [["--known", fileIn(root, "escape.txt", "\u001b[2J")], 65, "found \\u001b[2J"],
   ])("%j", async (words, code, message) => {
     const untouched = await startFakeZooKeeper()

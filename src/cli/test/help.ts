@@ -25,9 +25,9 @@ Concurrent clients (--feature concurrency)
 
 Your own replicated log or quorum (docs/guides/implementations.md)
   --adapter               run random faults on the system behind COMMAND, and check the rules of replication.
-                          Also takes --runs (per size), --budget, --seed, --timeout (60s), --save, --replay
-                          and --json. --verbose shows the adapter's stderr. --known takes a saved run or a folder
-                          of them, and goes on past their failures; may be repeated
+                          Also takes --runs (per size), --budget, --seed, --timeout (60s), --save, --replay,
+                          --junit and --json. --verbose shows the adapter's stderr. --known takes a saved run or a
+                          folder of them, and goes on past their failures; may be repeated
   --nodes 3,5             cluster sizes; by default 3 for a partition, else 3,4,5, and 1 if the adapter allows it
   --min-isr N             min.insync.replicas of a partition; 2 by default
   --kafka RELEASE         whose rules a partition follows; 3.9 by default

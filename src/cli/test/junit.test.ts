@@ -4,7 +4,7 @@ import { brokenGuarantee, nastyReport, xmlOf } from "../../../test/helpers/test-
 /** The name of each case, and the tag within it. */
 const outcomes = (xml: string): Record<string, string | undefined> =>
   Object.fromEntries(
-    [...xml.matchAll(/<testcase .* name="(.*?)" \S+"(?:\/>|>\s*<([\w-]+))/g)].map(([, ...pair]) => pair),
+    [...xml.matchAll(/<testcase .*? name="(.*?)"(?: \S+")?(?:\/>|>\s*<([\w-]+))/g)].map(([, ...pair]) => pair),
   )
 
 test("each rule is a case, and only a broken guarantee fails", () => {
@@ -22,7 +22,7 @@ test("each rule is a case, and only a broken guarantee fails", () => {
 })
 
 test("a known divergence is skipped", () => {
-  const xml = xmlOf({ verdict: "passed", divergences: [{ ...brokenGuarantee, isKnown: true }] })
+  const xml = xmlOf({ divergences: [{ ...brokenGuarantee, isKnown: true }] })
   expect(outcomes(xml)["aborted-stay-hidden"]).toBe("skipped")
   expect(xml).not.toContain("<failure")
 })

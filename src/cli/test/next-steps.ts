@@ -1,4 +1,5 @@
 import type { TestReport } from "../../commands/test/report.ts"
+import { listDivergences } from "../../commands/test/verdict.ts"
 import { formatCommandLine } from "../../support/command-line.ts"
 import { wrapText } from "../../support/text.ts"
 import type { Io } from "../io.ts"
@@ -17,7 +18,7 @@ export function formatNextSteps(
   saved: string | undefined,
   io: Io,
 ): readonly string[] {
-  const fresh = report.divergences.filter(({ isKnown }) => !isKnown)
+  const fresh = listDivergences(report).filter(({ isKnown }) => !isKnown)
   const step = (says: string, kept: Names, ...more: readonly string[]): readonly string[] => [
     ...wrapText(says, io.width),
     `  ${formatCommandLine(io.program, "test", report.url, ...toArguments(values, kept), ...more)}`,

@@ -1,18 +1,18 @@
-import { markOf } from "../../commands/test/messages/divergence-lines.ts"
+import { markDivergence } from "../../commands/test/messages/divergence-lines.ts"
 import {
   describeCoverage,
   describeRepeatRate,
   describeVerdict,
-  failsTest,
   formatRuleKind,
   listRemarks,
-  sortDivergences,
   type TestReportView,
   titles,
-  verdictMarks,
 } from "../../commands/test/messages/sentences.ts"
 import { createFeatureRows, featureHeads, ruleMark } from "../../commands/test/messages/table.ts"
+import { failsTest, listDivergences } from "../../commands/test/verdict.ts"
 import type { TestPage } from "../../page/test-page-data.ts"
+import { markOf } from "../../report/decide.ts"
+import { describeDoubts } from "../../report/text.ts"
 import { formatNumber } from "../../support/text.ts"
 
 /** The page of a test of a live server. */
@@ -22,29 +22,29 @@ export function createTestPage(tested: TestReportView): TestPage {
   return {
     kind: "test",
     title: `${verdict} · ${url} · Quorate`,
-    verdict: `${verdictMarks[verdict]} ${verdict}`,
+    verdict: `${markOf(verdict)} ${verdict}`,
     isBroken: verdict === "violated",
     says: describeVerdict(report),
     source: describeCoverage(tested),
-    notes: listRemarks(tested),
+    notes: [...describeDoubts(report), ...listRemarks(tested)],
     original: titles[system],
     heads: featureHeads,
     features: createFeatureRows(tested).map(({ feature, ...row }) => ({
       ...row,
       rules: feature.rules.map((rule) => ({
         ...rule,
-        mark: ruleMark(rule),
+        mark: ruleMark(rule, report),
         kind: formatRuleKind(rule, system),
         count: `${formatNumber(rule.checks)}${rule.failures === 0 ? "" : `, ${formatNumber(rule.failures)} wrong`}`,
       })),
     })),
-    divergences: sortDivergences(report).map((one) => {
+    divergences: listDivergences(report).map((one) => {
       const { id, rule, feature, lines, expected, isKnown } = one
       const labels = [...(isKnown ? ["known"] : []), feature, formatRuleKind(rule, system)].join(", ")
       const { says, source } = rule
       return {
         id,
-        mark: markOf(one),
+        mark: markDivergence(report, one),
         labels,
         says,
         source,
@@ -52,7 +52,7 @@ export function createTestPage(tested: TestReportView): TestPage {
         expected,
         rate: describeRepeatRate(one),
         isKnown,
-        isBad: failsTest(one),
+        isBad: failsTest(report, one),
       }
     }),
   }

@@ -2,7 +2,12 @@ import { existsSync } from "node:fs"
 import { join } from "node:path"
 import { type BugCorpus, findEntry } from "../../formats/spec/bugs.ts"
 import type { CommonError } from "../../formats/spec/common-errors.ts"
-import { type CatalogueBug, listMentionedBugs, toCatalogueBug } from "../../formats/spec/release-bugs.ts"
+import {
+  type CatalogueBug,
+  listHistoryBugs,
+  listMentionedBugs,
+  toCatalogueBug,
+} from "../../formats/spec/release-bugs.ts"
 import type { ReportedIncident } from "../../formats/spec/reported-incidents.ts"
 import { readRules } from "../../formats/spec/rules.ts"
 
@@ -17,7 +22,8 @@ export interface BugCatalogue {
 export function buildBugCatalogue({ bugs, outOfScope }: BugCorpus, root: string): readonly CatalogueBug[] {
   const folder = join(root, "spec/rules")
   const all = [...bugs, ...outOfScope].map(toCatalogueBug)
-  for (const mentioned of existsSync(folder) ? readRules(folder).flatMap(listMentionedBugs) : [])
+  const rules = existsSync(folder) ? readRules(folder) : []
+  for (const mentioned of [...rules.flatMap(listHistoryBugs), ...rules.flatMap(listMentionedBugs)])
     if (findEntry(mentioned.id, all) === undefined) all.push(mentioned)
   return all
 }

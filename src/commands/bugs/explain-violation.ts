@@ -1,7 +1,7 @@
 import { withHealingLimit } from "../../engine/healing.ts"
 import { propertiesNamed, retrace, type Step, type Violation } from "../../engine/index.ts"
 import type { Bug } from "../../formats/spec/bugs.ts"
-import { findFix } from "../../formats/spec/known-bugs.ts"
+import { findFix, selectPossibleBugs } from "../../formats/spec/known-bugs.ts"
 import { applyOverrides, type Override } from "../../formats/spec/overrides.ts"
 import { propertiesByName, type System } from "../../formats/spec/system.ts"
 import { judgeTrace } from "../../formats/trace/judge.ts"
@@ -40,7 +40,7 @@ export function explainViolation(
   const isBroken = (property: string): boolean =>
     property === violation.property ||
     propertiesNamed(properties, [property]).some(({ name }) => name === violation.property)
-  return bugs
+  return selectPossibleBugs(configured, bugs)
     .filter(({ property, mended }) => mended !== undefined || isBroken(property))
     .flatMap((bug) => {
       const fixes = findFix(bug, configured.system, configured.config)

@@ -1,8 +1,9 @@
+import { assertPass } from "../../report/assert.ts"
 import type { ReportOf } from "./core/finished-run.ts"
 import type { LockApplication, LockOptions, LockReport } from "./locks/types.ts"
 import type { ChaosOptions } from "./options/types.ts"
 import { formatChaosReport } from "./report-text.ts"
-import type { Application, ChaosReport, FaultName, FaultPlan, FaultRun } from "./types.ts"
+import type { Application, ChaosReport, FaultPlan, FaultRun, PlanReport, WorstFailure } from "./types.ts"
 
 /* The library's entry points. Each checks its options, and then runs the search inside `withSafeguards`. */
 
@@ -12,16 +13,17 @@ import type { Application, ChaosReport, FaultName, FaultPlan, FaultRun } from ".
  *
  * @example
  * const report = await testApplication(["node", "app.js"], { input: "orders", output: "invoices" })
- * console.log(report.verdict, report.failure?.story)
+ * console.log(report.verdict, report.violations[0]?.timeline)
  */
 export async function testApplication(application: Application, options: ChaosOptions): Promise<ChaosReport> {
   // A program that tests no application does not load the wire layer.
-  const [{ createSetup }, { searchFaults }, { withSafeguards }] = await Promise.all([
+  const [{ withClusterOption }, { createSetup }, { searchFaults }, { withSafeguards }] = await Promise.all([
+    import("./options/cluster.ts"),
     import("./options/setup.ts"),
     import("./search/check.ts"),
     import("./core/safeguards.ts"),
   ])
-  return withSafeguards(createSetup(application, options), searchFaults)
+  return withFailure(await withSafeguards(createSetup(application, await withClusterOption(options)), searchFaults))
 }
 
 /**
@@ -31,7 +33,7 @@ export async function testApplication(application: Application, options: ChaosOp
  * await assertApplication(["node", "app.js"], { input: "orders", output: "invoices", properties: ["order"] })
  */
 export async function assertApplication(application: Application, options: ChaosOptions): Promise<ChaosReport> {
-  return assertPassed(await testApplication(application, options))
+  return assertPass(await testApplication(application, options), describeForAssertion)
 }
 
 /**
@@ -40,19 +42,22 @@ export async function assertApplication(application: Application, options: Chaos
  *
  * @example
  * const run = await runFaultPlan(start, [{ kind: "kill", at: "OffsetCommit", count: 1 }], { input: "orders" })
- * assert.equal(run.verdict, "passed", run.failure?.story.join("\n") ?? run.reason)
+ * assert.equal(run.verdict, "passed", run.failure?.timeline.join("\n") ?? run.reason)
  */
 export async function runFaultPlan(
   application: Application,
-  plan: FaultPlan<FaultName>,
+  plan: FaultPlan,
   options: ChaosOptions,
 ): Promise<FaultRun> {
-  const [{ createSetup }, { runSinglePlan }, { withSafeguards }] = await Promise.all([
+  const [{ withClusterOption }, { createSetup }, { runSinglePlan }, { withSafeguards }] = await Promise.all([
+    import("./options/cluster.ts"),
     import("./options/setup.ts"),
     import("./search/check.ts"),
     import("./core/safeguards.ts"),
   ])
-  return withSafeguards(createSetup(application, { ...options, plan }), runSinglePlan)
+  return withFailure(
+    await withSafeguards(createSetup(application, await withClusterOption({ ...options, plan })), runSinglePlan),
+  )
 }
 
 /**
@@ -68,7 +73,7 @@ export async function testLocks(application: LockApplication, options: LockOptio
     import("./locks/search/check.ts"),
     import("./core/safeguards.ts"),
   ])
-  return withSafeguards(createLockSetup(application, options), searchLockFaults)
+  return withFailure(await withSafeguards(createLockSetup(application, options), searchLockFaults))
 }
 
 /**
@@ -78,11 +83,19 @@ export async function testLocks(application: LockApplication, options: LockOptio
  * await assertLocks(["python3", "scheduler.py"], { instances: 3 })
  */
 export async function assertLocks(application: LockApplication, options: LockOptions = {}): Promise<LockReport> {
-  return assertPassed(await testLocks(application, options))
+  return assertPass(await testLocks(application, options), describeForAssertion)
 }
 
-function assertPassed<Report extends ReportOf>(report: Report): Report {
-  if (report.verdict === "passed") return report
-  const again = report.failure ? [`To run it again, add the option plan: ${JSON.stringify(report.failure.plan)}`] : []
-  throw new Error([...formatChaosReport(report), ...again].join("\n"))
+function withFailure<Report extends Pick<PlanReport | ReportOf, "violations">>(
+  report: Report,
+): Report & WorstFailure<Report["violations"][number]> {
+  const [worst] = report.violations
+  return { ...report, ...(worst && { failure: { ...worst, story: worst.timeline } }) }
+}
+
+function describeForAssertion(report: ReportOf): string {
+  const again = report.violations
+    .slice(0, 1)
+    .map(({ plan }) => `To run it again, add the option plan: ${JSON.stringify(plan)}`)
+  return [...formatChaosReport(report), ...again].join("\n")
 }

@@ -1,3 +1,4 @@
+import { describeRemedies, formatHeadline } from "../../report/text.ts"
 import { formatBuild } from "../../support/build-id.ts"
 import { groupBy } from "../../support/collections.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
@@ -5,7 +6,6 @@ import { formatCount, formatNumber, wrapText } from "../../support/text.ts"
 import { applicationProperties } from "./catalogue.ts"
 import { formatSeconds } from "./core/events.ts"
 import type { FailureOf, ReportOf } from "./core/finished-run.ts"
-import { faultLabel } from "./faults/names.ts"
 import { kafkaFaults } from "./faults/table.ts"
 import { type ChaosProperty, isLiveness } from "./harm.ts"
 import { lockProperties } from "./locks/catalogue.ts"
@@ -22,10 +22,9 @@ const described = new Map(
 export const descriptionOf = (name: string): string => described.get(name)?.description ?? name
 
 /** A report in sentences, for the terminal, a page or an error. */
-export interface ChaosReportText {
-  readonly verdict: string
-  readonly says: string
-  readonly story: readonly string[]
+interface ChaosReportText {
+  readonly headline: string
+  readonly timeline: readonly string[]
   readonly remarks: readonly string[]
 }
 
@@ -52,7 +51,7 @@ const logLines = ({ excerpt = [], logs }: RunEvidence): readonly string[] => [
   ...(logs ? [`Full log: ${logs}`] : []),
 ]
 
-const formatFaults = (kinds: readonly string[]): string => kinds.map(faultLabel).join(", ")
+const formatFaults = (kinds: readonly string[]): string => kinds.join(", ")
 
 /** The runs that an interruption has stopped may have had any fault. */
 export const unfiredTitle = ({ isInterrupted }: ReportOf): string =>
@@ -62,9 +61,7 @@ export const unfiredTitle = ({ isInterrupted }: ReportOf): string =>
 function describeFaultCounts(report: ReportOf): readonly string[] {
   const { fired, unfired = {}, isInterrupted } = report
   const title = isInterrupted ? "Faults injected in finished runs" : "Faults injected"
-  const injected = Object.entries(fired).flatMap(([kind, count = 0]) =>
-    count > 0 ? `${faultLabel(kind)} ${count}` : [],
-  )
+  const injected = Object.entries(fired).flatMap(([kind, count = 0]) => (count > 0 ? `${kind} ${count}` : []))
   if (injected.length === 0) return [`${title}: none`]
   const others = [...groupBy(Object.entries(unfired), ([, cause]) => cause)].map(
     ([cause, kinds]) => `${unfiredTitle(report)}: ${formatFaults(kinds.map(([kind]) => kind))} (${cause})`,
@@ -97,15 +94,21 @@ export function describeRepeats({ repeats, reruns, confirmation }: FailureOf): s
   return `Real servers showed it in ${repeats} of ${formatCount(reruns, "attempt")}${control}.`
 }
 
+const describeViolated = ({ property }: FailureOf): string => `${property}. ${descriptionOf(property)}`
+
+/** Why Kafka allows a failure, and the option that accepts it. */
+export const describeAllowance = ({ cause, accept }: FailureOf): readonly string[] =>
+  describeRemedies({ property: "", says: "", cause, ...(accept && { accept }) })
+
 function describeFailure(failure: FailureOf, effort = ""): ChaosReportText {
-  const { promise: property, story, cure, plan, shrunkFrom } = failure
-  const faults = plan.map(({ kind }) => faultLabel(kind)).join(", ") || "none"
+  const { timeline, fix, plan, shrunkFrom } = failure
+  const faults = plan.map(({ kind }) => kind).join(", ") || "none"
   return {
-    verdict: "✗ violated",
-    says: `${property}. ${descriptionOf(property)}`,
-    story,
+    headline: formatHeadline({ verdict: "violated", tolerated: [] }, describeViolated(failure)),
+    timeline,
     remarks: [
-      ...(cure ? [`The usual fix: ${cure}`] : []),
+      ...(fix ? [`The usual fix: ${fix}`] : []),
+      ...describeAllowance(failure),
       `Faults: ${faults}${shrunkFrom > plan.length ? `, shrunk from ${shrunkFrom}` : ""}. ${describeRepeats(failure)}${effort}`,
       ...logLines(failure),
     ],
@@ -137,8 +140,26 @@ export function describeScope({
   return [...lines, ...notes.map((note) => `Note: ${note}`)]
 }
 
-export function describeChaosReport(report: ReportOf): ChaosReportText {
-  const { verdict, failure, doubts, checks, outputs = {}, suspects = [], outOfTime } = report
+/** What follows the verdict in the first line. */
+export function summarizeChaosReport({ violations: [failure], doubts, checks, outOfTime }: ReportOf): string {
+  if (failure) return describeViolated(failure)
+  const hasSkippedOneLeader = checks["one-leader"] === 0
+  const gaps = [
+    ...(outOfTime ? [`time ran out after ${outOfTime.plansRun} of ${outOfTime.plans} plans`] : []),
+    ...(hasSkippedOneLeader ? ["one-leader was not checked"] : []),
+  ].join(", and ")
+  const held = hasSkippedOneLeader ? "no run violated leads-again" : "no checked property was violated"
+  return doubts[0]?.says ?? `${held}${gaps && `, but ${gaps}`}. Random testing is not a proof`
+}
+
+function describeChaosReport(report: ReportOf): ChaosReportText {
+  const {
+    violations: [failure],
+    doubts,
+    checks,
+    outputs = {},
+    suspects = [],
+  } = report
   const effort = describeEffort(report)
   const scope = describeScope(report)
   if (failure) {
@@ -152,19 +173,12 @@ export function describeChaosReport(report: ReportOf): ChaosReportText {
     ...formatCounts("Outputs", outputs, "Stayed empty"),
     ...describeFaultCounts(report),
   ]
-  const hasSkippedOneLeader = checks["one-leader"] === 0
-  const gaps = [
-    ...(outOfTime ? [`time ran out after ${outOfTime.plansRun} of ${outOfTime.plans} plans`] : []),
-    ...(hasSkippedOneLeader ? ["one-leader was not checked"] : []),
-  ].join(", and ")
-  const held = hasSkippedOneLeader ? "no run violated leads-again" : "no checked property was violated"
   return {
-    verdict: `${verdict === "passed" ? "✓" : "?"} ${verdict}`,
-    says: doubts[0] ?? `${held}${gaps && `, but ${gaps}`}. Random testing is not a proof`,
-    story: [],
+    headline: formatHeadline(report, summarizeChaosReport(report)),
+    timeline: [],
     remarks: [
       effort,
-      ...doubts.slice(1, 6).map((reason) => `Also: ${reason}`),
+      ...doubts.slice(1, 6).map(({ says }) => `Also: ${says}`),
       ...describeOptionalProperties(report),
       ...(report.runs > 0 ? counts : []),
       ...scope,
@@ -175,34 +189,31 @@ export function describeChaosReport(report: ReportOf): ChaosReportText {
 
 export const formatChaosReport = (report: ReportOf, width = 120): readonly string[] => [
   ...formatLines(describeChaosReport(report), width),
-  ...(report.otherFailures ?? []).flatMap((failure, index) => [
-    "",
-    `Failure ${index + 2}`,
-    ...formatLines(describeFailure(failure), width),
-  ]),
+  ...report.violations
+    .slice(1)
+    .flatMap((failure, index) => ["", `Failure ${index + 2}`, ...formatLines(describeFailure(failure), width)]),
 ]
 
 /** A failure as it is first seen. */
 export const formatFirstFailure = (
-  { promise, story }: ApplicationFailure<ChaosProperty>,
+  { property, timeline }: ApplicationFailure<ChaosProperty>,
   width = 120,
 ): readonly string[] =>
   formatLines(
     {
-      verdict: isLiveness(promise) ? "A run seems stuck" : "A run seems to fail",
-      says: `${promise}. This is not confirmed yet`,
-      story,
+      headline: `A run seems ${isLiveness(property) ? "stuck" : "to fail"}: ${property}. This is not confirmed yet`,
+      timeline,
       remarks: [],
     },
     width,
   )
 
-function formatLines({ verdict, says, story, remarks }: ChaosReportText, width: number): readonly string[] {
-  const steps = story.flatMap((line, index) =>
+function formatLines({ headline, timeline, remarks }: ChaosReportText, width: number): readonly string[] {
+  const steps = timeline.flatMap((line, index) =>
     wrapText(escapeControlCharacters(line), width, `${`${index + 1}`.padStart(4)}  `, "      "),
   )
   return [
-    ...wrapText(escapeControlCharacters(`${verdict}: ${says}`), width, "", "  "),
+    ...wrapText(escapeControlCharacters(headline), width, "", "  "),
     ...(steps.length > 0 ? ["", ...steps, ""] : []),
     ...remarks.flatMap((line) => wrapText(escapeControlCharacters(line), width, "  ", "    ")),
   ]

@@ -1,9 +1,7 @@
+import type { Finding, Judged, Report } from "../../report/report.ts"
 import type { applicationProperties } from "./catalogue.ts"
 
-/*
- * The public types of plans and reports. Their field names are released, so some keep older words: `promise` is a
- * property, `story` a timeline, `cure` a fix, and `says` a message.
- */
+/* The public types of plans and reports. */
 
 /** A fault type, as results and saved files name it. `quorate help chaos` describes each. */
 export type FaultKind =
@@ -16,9 +14,9 @@ export type FaultKind =
   | "expire-member"
   | "expire-transaction"
   | "lose-request"
-  | "lose-answer"
+  | "lose-response"
   | "delay-request"
-  | "delay-answer"
+  | "delay-response"
   | "move-leaders"
   | "move-coordinators"
   | "crash-broker"
@@ -35,16 +33,12 @@ export type FaultKind =
   | "poison"
   | "isolate-broker"
   | "unclean-election"
-/** A fault type in options. Results have `lose-answer` for `lose-response`, and `delay-answer` for `delay-response`. */
-export type FaultName = FaultKind | "lose-response" | "delay-response"
 /** A property that can be checked on an application, such as `at-least-once`. */
 export type ApplicationProperty = keyof typeof applicationProperties
-/** @deprecated Use `ApplicationProperty`. */
-export type ApplicationPromise = ApplicationProperty
 
 /** A fault, and when to inject it. */
-export interface PlannedFault<Name extends FaultName = FaultKind> {
-  readonly kind: Name
+export interface PlannedFault {
+  readonly kind: FaultKind
   /**
    * The trigger: an API name such as `OffsetCommit`, `record` for a finished record, or `dependency` for a request
    * through a proxy.
@@ -61,7 +55,7 @@ export interface PlannedFault<Name extends FaultName = FaultKind> {
 }
 
 /** The faults of one run, in order. */
-export type FaultPlan<Name extends FaultName = FaultKind> = readonly PlannedFault<Name>[]
+export type FaultPlan = readonly PlannedFault[]
 
 /**
  * The argument of the function that starts an application instance. The id of a record is its key, unless keys repeat.
@@ -121,32 +115,42 @@ export interface RunTimeline {
   readonly log: readonly (RunLogLine & { readonly isRelevant: boolean })[]
 }
 
-/** The log and the timeline that explain a verdict other than `passed`. */
+/** The log and the events that explain a verdict other than `passed`. */
 export interface RunEvidence {
   /** The file with the full log of the run. Its folder has the logs of the other runs that did not pass. */
   readonly logs?: string | undefined
   /** The relevant lines of that log. */
   readonly excerpt?: readonly string[] | undefined
-  readonly timeline?: RunTimeline | undefined
+  /** The run as the HTML report draws it. */
+  readonly chart?: RunTimeline | undefined
 }
 
-export interface ApplicationFailure<Property extends string = ApplicationProperty> extends RunEvidence {
+export interface ApplicationFailure<Property extends string = ApplicationProperty> extends Finding, RunEvidence {
   /** The violated property. */
-  readonly promise: Property
+  readonly property: Property
   /** What went wrong, such as "order-4 is missing from invoices". */
   readonly says: string
   /** The timeline of the faults and the affected record. */
-  readonly story: readonly string[]
+  readonly timeline: readonly string[]
   /** The usual fix, if the pattern is a known one. */
-  readonly cure?: string
+  readonly fix?: string
+  /** The option that accepts it, if Quorate has chosen this check itself. */
+  readonly accept?: string | undefined
   /** The last lines that the application printed. */
   readonly output: readonly string[]
 }
 
+/** The reports of the library also have their worst violation on its own. */
+export interface WorstFailure<Failure> {
+  /** The first of `violations`. `story` is its `timeline`. */
+  readonly failure?: Judged<Failure & Finding> & { readonly story: readonly string[] }
+}
+
 /** The result of `runFaultPlan`. */
-export interface FaultRun extends RunEvidence {
-  readonly verdict: "passed" | "violated" | "undecided"
-  readonly failure?: ApplicationFailure
+export interface FaultRun extends PlanReport, WorstFailure<ApplicationFailure> {}
+
+/** The result of one plan. */
+export interface PlanReport extends Report<ApplicationFailure>, RunEvidence {
   /** Why it is undecided. */
   readonly reason?: string
   /** The faults that were injected. A fault that is not possible at its trigger is skipped. */
@@ -232,23 +236,18 @@ export interface OptionalPropertyFinding<
 }
 
 /** The result of `testApplication`. */
-export interface ChaosReport extends FaultReport<ApplicationProperty, PlannedFault> {}
+export interface ChaosReport extends FaultReport<ApplicationProperty, PlannedFault>, WorstFailure<ShrunkFailure> {}
 
-/** The result of a search for faults, on Kafka or on ZooKeeper. */
+/** The result of a search for faults, on Kafka or on ZooKeeper. The violation with the worst harm comes first. */
 export interface FaultReport<Property extends string, Fault extends { readonly kind: string }>
-  extends Pick<FaultRun, "verdict">,
+  extends Report<ShrunkFailure<Property, Fault>>,
     RunEvidence {
   /** For each enabled property, how often it was checked. */
   readonly checks: Readonly<Partial<Record<Property, number>>>
-  readonly failure?: ShrunkFailure<Property, Fault>
-  /** Further distinct failures. `failure` does the worst harm. */
-  readonly otherFailures?: readonly ShrunkFailure<Property, Fault>[]
-  /** What the runs have shown about the properties that were not enabled. Missing if there is a `failure`. */
+  /** What the runs have shown about the properties that were not enabled. Missing after a violation. */
   readonly optionalProperties?: readonly OptionalPropertyFinding<Property, Fault["kind"]>[]
   /** Set if the check was stopped before its end. All counts then cover only the runs that had finished. */
   readonly isInterrupted?: boolean
-  /** What the verdict does not cover, and what Quorate has adapted to. */
-  readonly notes?: readonly string[]
   /** The number of records in each output, over all runs. */
   readonly outputs?: Readonly<Record<string, number>>
   /** For each enabled fault type that was never injected, the cause. */
@@ -261,8 +260,6 @@ export interface FaultReport<Property extends string, Fault extends { readonly k
   /** Set if the time ran out before the plans did. */
   readonly outOfTime?: { readonly plansRun: number; readonly plans: number } | undefined
   readonly suspects?: readonly SuspectPlan<Fault>[]
-  /** Reasons why the result may be inconclusive. */
-  readonly doubts: readonly string[]
   /** How often each enabled fault type was injected. */
   readonly fired: Readonly<Partial<Record<Fault["kind"], number>>>
   /** The number of finished runs, without those that only shrink or confirm a failure. */

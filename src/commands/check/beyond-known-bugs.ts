@@ -1,15 +1,17 @@
-// Keeps a known bug from hiding other violations in a search of one cluster. When the search hits a listed bug, that
-// bug is fixed in the model, and the search starts again.
+// Keeps a known bug from hiding other violations in a search of one cluster. When the search hits a bug that does not
+// fail it, that bug is fixed in the model, and the search starts again.
 
 import { applyOverrides } from "../../formats/spec/overrides.ts"
 import { type Scenario, withConfig } from "../../formats/spec/scenario.ts"
 import { listFixSettings, scenarioSpec } from "../../search/clusters/build.ts"
 import { newSearchContext } from "../../search/context.ts"
 import { blame } from "../../search/known-bugs/blame.ts"
+import { judgeHit } from "../../search/known-bugs/harm.ts"
+import { causeOfBug, failsSearch } from "../../search/leniency.ts"
 import { createPlan } from "../../search/plan.ts"
 import { type MetDefect, reportKnownBugHit } from "../../search/report.ts"
 import { selectProperties } from "./chosen-properties.ts"
-import { isNone } from "./options.ts"
+import { type CheckOptions, isNone } from "./options.ts"
 import { type CheckContext, type EngineResult, violationsOf } from "./outcome.ts"
 import { listOwnProperties } from "./own-properties.ts"
 import { runEngine } from "./run-engine.ts"
@@ -17,58 +19,109 @@ import { runEngine } from "./run-engine.ts"
 /** Skips shrinking, because a long trace is enough to attribute a violation to a known bug. */
 const noShrinking = { extraRuns: 0, shrinkStatesMax: 0, certifyStatesMax: 0 } as const
 
-/** Runs one engine. Each time it hits a known bug, it fixes that one and begins again. */
+const idsOf = (bugs: readonly { readonly id: string }[]): readonly string[] => bugs.map(({ id }) => id)
+
+/** Runs one engine. Each time it hits a known bug that it tolerates, it fixes that one and begins again. */
 export function runBeyondKnownBugs(scenario: Scenario, context: CheckContext): EngineResult {
-  const { system, config, knownDefects } = scenario
-  const { request, settings, shards, watch } = context
+  const { system, config, knownDefects, leniency } = scenario
+  const { request, settings, shards, watch, host } = context
   if (knownDefects.length === 0 || request.goal !== undefined || isNone(request.properties))
     return runEngine(scenario, context)
-
-  function runWith(fixedBugs: readonly string[], options = {}, properties = request.properties): EngineResult {
-    const fixes = listFixSettings(knownDefects, fixedBugs)
-    const fixed = withConfig(scenario, applyOverrides(system, config, fixes))
-    const outcome = runEngine(fixed, { ...context, request: { ...request, properties } }, options)
-    return { ...outcome, changed: fixes.map(({ text }) => text) }
-  }
-
-  // Shards and saved searches belong to one model, so they cannot change it on the way.
-  if ([shards, request.shard, request.checkpoint, request.known].some((one) => one !== undefined))
-    return runWith(knownDefects.map(({ id }) => id))
   const checked = selectProperties(scenario, request.properties)
   const named = checked.filter(({ isConditional }) => !isConditional).map(({ name }) => name)
-  const plan = createPlan(scenario, { propertyNames: ["all", ...named] })
-  const search = newSearchContext(plan, watch.shouldStop)
-  const met: MetDefect[] = []
-  for (;;) {
-    const fixedBugs = met.map(({ id }) => id)
-    const outcome = runWith(fixedBugs, noShrinking)
-    const violations = violationsOf(outcome.report).filter(({ property }) =>
-      checked.some(({ name }) => name === property),
-    )
-    const blamed = violations.map((violation) => blame(search, { spec: scenarioSpec(fixedBugs), violation }))
-    const more = knownDefects.flatMap((one) => {
-      const found = blamed.find(({ knownBug }) => knownBug === one.id)
-      return found === undefined ? [] : [reportKnownBugHit(search, one, found)]
-    })
-    met.push(...more)
-    if (more.length > 0) continue
-    // No further known bug was hit. Random runs are repeated with the same seed, now with shrinking, to get a short
-    // trace.
-    const mustShrink = outcome.report.violation !== undefined && settings.engine !== "exhaustive" && !watch.shouldStop()
-    const shrunk = mustShrink ? runWith(fixedBugs) : outcome
-    const result = { ...(shrunk.report.verdict === outcome.report.verdict ? shrunk : outcome), met }
-    if (met.length === 0 || result.report.violation !== undefined) return result
-    // The user should learn whether a known bug violates their own properties too. The searches above ended at each
-    // bug's first violation, so each of those properties gets a search of its own, without any fix.
-    const ownViolations: Record<string, string> = {}
-    for (const name of listOwnProperties(scenario, request)) {
-      const unfixed = runWith([], noShrinking, [name])
-      const { violation } = unfixed.report
-      if (violation === undefined) continue
-      const { knownBug } = blame(search, { spec: scenarioSpec(), violation })
-      if (knownBug === undefined) return { ...unfixed, met }
-      ownViolations[name] = knownBug
-    }
-    return { ...result, ownViolations }
+  const search = newSearchContext(createPlan(scenario, { propertyNames: ["all", ...named] }), watch.shouldStop)
+  const fixable = idsOf(knownDefects.filter((bug) => failsSearch(scenario, causeOfBug(bug))))
+  const met = new Map<string, MetDefect>()
+  let hasFixableHit = false
+
+  function runWith(fixedBugs: readonly string[], own: CheckContext, options = {}): EngineResult {
+    const fixes = listFixSettings(knownDefects, fixedBugs)
+    const fixed = fixes.length === 0 ? scenario : withConfig(scenario, applyOverrides(system, config, fixes))
+    return { ...runEngine(fixed, own, options), changed: fixes.map(({ text }) => text) }
   }
+
+  /** Notes the known bugs behind the violations of a search. Returns the ids of those that the search goes on after. */
+  function attribute(outcome: EngineResult, fixedBugs: readonly string[]) {
+    const hits = violationsOf(outcome.report)
+      .filter(({ property }) => checked.some(({ name }) => name === property))
+      .flatMap((violation) => {
+        const found = blame(search, { spec: scenarioSpec(fixedBugs), violation })
+        const bug = knownDefects.find(({ id }) => id === found.knownBug)
+        if (bug === undefined) return []
+        const { kind, ...hit } = judgeHit(search, bug, found)
+        if (kind !== "mixed") met.set(bug.id, reportKnownBugHit(search, bug, hit))
+        hasFixableHit ||= fixable.includes(bug.id)
+        return { id: bug.id, property: violation.property, isHarmful: kind === "harmful" }
+      })
+    const blamed = Object.fromEntries(hits.filter((hit) => hit.isHarmful).map(({ property, id }) => [property, id]))
+    return {
+      tolerated: idsOf(hits.filter((hit) => !hit.isHarmful)),
+      result: { ...outcome, blamed, met: [...met.values()] },
+    }
+  }
+
+  /** Shards and saved searches belong to one model, so the searches after a further fix do without them. */
+  const unpinned = (more: Partial<CheckOptions> = {}): CheckContext => ({
+    ...context,
+    shards: undefined,
+    request: { ...request, checkpoint: undefined, known: undefined, ...more },
+  })
+
+  function searchPast(fixedBugs: readonly string[], own: CheckContext): EngineResult {
+    const outcome = runWith(fixedBugs, own, noShrinking)
+    const { tolerated, result } = attribute(outcome, fixedBugs)
+    if (tolerated.length > 0) return searchPast([...fixedBugs, ...tolerated], own)
+    if (outcome.report.violation === undefined || settings.engine === "exhaustive" || watch.shouldStop()) return result
+    // Random runs are repeated with the same seed, now with shrinking, to get a short trace of the same cause.
+    const shrunk = runWith(fixedBugs, own)
+    const { violation } = shrunk.report
+    const cause = violation && blame(search, { spec: scenarioSpec(fixedBugs), violation }).knownBug
+    const isSame = violation !== undefined && (cause === undefined || cause === result.blamed[violation.property])
+    return isSame ? { ...result, ...shrunk, blamed: cause === undefined ? {} : result.blamed } : result
+  }
+
+  const isShared = shards !== undefined || request.shard !== undefined
+  const isPinned = isShared || request.checkpoint !== undefined || request.known !== undefined
+  const fixedAtStart = idsOf(isPinned ? knownDefects : []).filter((id) =>
+    isShared ? !fixable.includes(id) : (leniency?.accepted.bugs?.includes(id) ?? true),
+  )
+
+  function searchPinned(): EngineResult {
+    const { tolerated, result } = attribute(runWith(fixedAtStart, context), fixedAtStart)
+    if (tolerated.length === 0) return result
+    const ids = tolerated.join(", ")
+    if (request.shard !== undefined) {
+      const { violation: _, ...report } = result.report
+      const says = `the shard ended at the known bug ${ids}, and only merge can go on after it`
+      return { ...result, report: { ...report, verdict: "undecided" }, doubts: [{ kind: "knownBug", says }] }
+    }
+    host.err(
+      `note: the search begins again with ${ids} fixed, and is neither saved nor shared. To avoid that, add: knownBugs: [${ids}]`,
+    )
+    return searchPast([...fixedAtStart, ...tolerated], unpinned())
+  }
+
+  const result = isPinned ? searchPinned() : searchPast([], context)
+  if ((met.size === 0 && !hasFixableHit) || result.report.violation !== undefined || request.shard !== undefined)
+    return result
+
+  // The searches above ended at each bug's first violation, which may have been an internal one.
+  const harm = hasFixableHit ? searchPast([], unpinned({ isClientsOnly: true })) : undefined
+  if (harm?.report.violation !== undefined) return harm
+  const says = "the search ended before it knew whether the bugs that later releases fix can harm clients"
+  const doubts = harm?.report.verdict === "undecided" ? [{ kind: "knownBug", says }] : []
+
+  // The user should learn whether a known bug violates their own properties too. So each of those properties gets a
+  // search of its own, without any fix.
+  const ownViolations: Record<string, string> = {}
+  for (const name of listOwnProperties(scenario, request)) {
+    const unfixed = runWith([], unpinned({ properties: [name] }), noShrinking)
+    const { violation } = unfixed.report
+    if (violation === undefined) continue
+    const { knownBug } = blame(search, { spec: scenarioSpec(), violation })
+    if (knownBug === undefined) return { ...unfixed, met: [...met.values()] }
+    if (fixable.includes(knownBug)) return attribute(unfixed, []).result
+    ownViolations[name] = knownBug
+  }
+  return { ...result, met: [...met.values()], ownViolations, doubts }
 }

@@ -7,13 +7,12 @@
 import { compareSampleOfRuns, type Report, type Violation } from "../../engine/index.ts"
 import { listContradictedProperties, replacedRules } from "../../formats/spec/extension.ts"
 import { hasOwnCode } from "../../formats/spec/model-origin.ts"
-import { type RunSettings, type Scenario, withoutExemptions } from "../../formats/spec/scenario.ts"
-import { decideVerdict } from "../../search/doubts.ts"
+import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 import { isSafety } from "../../search/plan.ts"
 import { mapLazily } from "../../support/collections.ts"
 import { runBeyondKnownBugs } from "./beyond-known-bugs.ts"
 import { selectProperties } from "./chosen-properties.ts"
-import { decideGoalVerdict } from "./goal.ts"
+import { checkOverGuesses } from "./guesses.ts"
 import type { CheckHost } from "./host.ts"
 import { type CheckOptions, isNone, resolveRunSettings } from "./options.ts"
 import type { CheckContext, CheckResult, EngineResult } from "./outcome.ts"
@@ -23,9 +22,11 @@ import { runIncidentTimings } from "./run-incident.ts"
 import { runMixed } from "./run-mixed.ts"
 import { runTimings } from "./run-timings.ts"
 import { decodeJobResult, decodeRunTally, type ShardJson } from "./shard-json.ts"
-import { findUnusedInput, noteUnsearchedAlternatives } from "./unused.ts"
-import { findDoubts, listUnreadProperties, readEngineVerdict } from "./verdict.ts"
+import { findUnusedInput } from "./unused.ts"
+import { decideCheck, listUnreadProperties } from "./verdict.ts"
 import { newCheckWatch, type ProgressLine } from "./watch.ts"
+import { tryWeakSettings } from "./weak-settings.ts"
+import { withLeniency } from "./with-leniency.ts"
 
 /** The work that shards have done. */
 export interface MergedShards {
@@ -50,14 +51,28 @@ export function check(
   progress: ProgressLine,
   merged?: MergedShards,
 ): CheckResult {
+  return checkOverGuesses(given, request, (scenario, own, isFirst) =>
+    checkCluster(scenario, own, host, progress, isFirst ? merged : undefined),
+  )
+}
+
+function checkCluster(
+  given: Scenario,
+  request: CheckOptions,
+  host: CheckHost,
+  progress: ProgressLine,
+  merged: MergedShards | undefined,
+): CheckResult {
   const settings = merged?.settings ?? resolveRunSettings(given, request)
-  const scenario = request.strict ? withoutExemptions(given) : given
+  const isSearch = request.incident === undefined && request.goal === undefined
+  const scenario = isSearch ? withLeniency(given, request) : given
   const watch = newCheckWatch(host, settings, request, progress)
   const shards = merged && {
     tallies: mapLazily(merged.shards, decodeRunTally),
     results: mapLazily(merged.shards, decodeJobResult),
   }
-  const { stalled, ...outcome } = runSafetyFirst(scenario, { host, settings, request, watch, shards })
+  const context = { host, settings, request, watch, shards }
+  const { stalled, ...outcome } = tryWeakSettings(scenario, context, runSafetyFirst(scenario, context))
   const newLosses = findNewLosses(outcome, watch.shouldStop)
   const wasCut = merged?.isTimeOver === true && watch.stopped() === undefined
   const stopped = wasCut ? "time" : watch.stopped()
@@ -68,10 +83,8 @@ export function check(
   const isWhole = request.shard === undefined && report.violation === undefined
   const unreadProperties = isWhole ? listUnreadProperties(outcome, report, own) : []
   const found = { ...outcome, report, idleRules, newLosses, unreadProperties }
-  const doubts = isGoalSearch ? [] : findDoubts(scenario, request, found)
-  const verdict = isGoalSearch
-    ? decideGoalVerdict(report, stopped !== undefined)
-    : decideVerdict(readEngineVerdict(report, stopped, request), doubts)
+  const decided = decideCheck({ given, scenario, request, stopped }, found, host.isInterrupted)
+  const { verdict, doubts } = decided
   // Rare rules are changed rules that made a difference in too few runs for a pass.
   const hasRareRules = outcome.searched?.report.rareRules !== undefined
   // Input without effect may be the cause of these doubts.
@@ -79,7 +92,7 @@ export function check(
   const namesUnused = isWhole && (verdict !== "undecided" || (stopped === undefined && hasIdleChecks))
   const result: Omit<CheckResult, "seconds"> = {
     ...outcome,
-    scenario: noteUnsearchedAlternatives(outcome),
+    ...decided,
     unused: namesUnused && !isNone(request.properties) ? findUnusedInput(outcome, host.isInterrupted) : undefined,
     ownViolations: findOwnKnownViolations(outcome, own),
     // After a violation, other threads may have made runs that do not count.
@@ -88,11 +101,9 @@ export function check(
     idleRules,
     newLosses,
     unreadProperties,
-    doubts,
     stalled,
     settings,
     report: stopped === "interrupted" || stopped === "memory" || hasRareRules ? withOpenProperties(report) : report,
-    verdict,
     isGoalSearch,
     stopped,
   }

@@ -13,15 +13,21 @@ import {
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 import { propertiesByName } from "../../formats/spec/system.ts"
 import { applyEachAlternative } from "../../formats/spec/variations.ts"
+import { needsHistory, withLossProperties } from "../../search/leniency.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import { type CheckOptions, isNone } from "./options.ts"
 
-/** The properties that `--property` names, or those of the scenario, with the notices. */
+/** The properties that `--property` names, or those of the scenario, with the notices and the loss properties. */
 export function selectProperties(
   scenario: Scenario,
   names: readonly string[] | undefined,
 ): readonly Property<object>[] {
+  const excepted = listExceptions([...(scenario.propertyNames ?? []), ...(names ?? [])])
+  return withLossProperties(scenario, scenario.config, selectNamed(scenario, names), excepted)
+}
+
+function selectNamed(scenario: Scenario, names: readonly string[] | undefined): readonly Property<object>[] {
   // `unexcusedDefects` are listed known bugs that still fail the check, for example with `--strict`.
   const { allProperties, properties, system, config, knownDefects, unexcusedDefects = [] } = scenario
   if (names === undefined) {
@@ -42,8 +48,10 @@ export function selectProperties(
  * The names that the user has asked for. A pass must have reached the situations of these properties. The property of a
  * trace is not among them, because its fix may rule out its situation.
  */
-export const listNamedProperties = (scenario: Scenario, { properties, trace }: CheckOptions): readonly string[] =>
-  properties ?? (trace === undefined ? scenario.propertyNames : null) ?? []
+export const listNamedProperties = (
+  scenario: Scenario,
+  { properties, trace }: Pick<CheckOptions, "properties" | "trace">,
+): readonly string[] => properties ?? (trace === undefined ? scenario.propertyNames : null) ?? []
 
 /**
  * The entries of `--property`, which must name properties of the model. Exceptions alone apply to the scenario's own
@@ -71,15 +79,18 @@ export function resolvePropertyNames(scenario: Scenario, entries: readonly strin
 
 /**
  * A scenario whose model also records the history that notices read. The configuration changes only if a notice is the
- * goal, because only its trace needs that history to replay.
+ * goal or a property reads that history, because only then a trace needs it to replay.
  */
 export function withNoticeTracking(
   scenario: Scenario,
   { engine }: RunSettings,
-  { goal, known }: Pick<CheckOptions, "goal" | "known">,
+  { goal, known, properties }: Pick<CheckOptions, "goal" | "known" | "properties">,
 ): Scenario {
   const { system, config, allProperties } = scenario
-  const isWanted = allProperties.some((property) => property.name === goal && isNotice(property))
+  const isWanted =
+    goal === undefined
+      ? needsHistory(system, selectProperties(scenario, properties))
+      : allProperties.some((property) => property.name === goal && isNotice(property))
   const mayRemember = engine !== "exhaustive" && goal === undefined && known === undefined
   if (system.watched === undefined || !(isWanted || mayRemember)) return scenario
   const watched = system.watched(config)

@@ -23,8 +23,11 @@ export function negateGoal(
 }
 
 /** The verdict of a search for a goal. */
-export function decideGoalVerdict({ verdict }: Pick<Report, "verdict">, isStopped: boolean): Verdict | "reached" {
-  if (verdict === "violated") return "reached"
+export function decideGoalVerdict(
+  { verdict }: Pick<Report, "verdict">,
+  isStopped: boolean,
+): Exclude<Verdict, "violated"> {
+  if (verdict === "violated") return "passed"
   return isStopped || verdict === "undecided" ? "undecided" : "unreached"
 }
 

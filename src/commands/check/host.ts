@@ -17,8 +17,8 @@ export interface CheckHost {
    * where less than `needed` is left.
    */
   readonly memory: (most?: number, needed?: number) => { readonly used: number; readonly limit: number }
-  /** Saves a search in a file; absent if there are no files. */
-  readonly checkpoint?: (file: string, every: number) => Checkpoint
+  /** Saves a search in a file; absent if there are no files. `close` ends a reading before the end of the file. */
+  readonly checkpoint?: (file: string, every: number) => Checkpoint & { readonly close?: () => void }
   /** Starts the other threads of a search; absent if there are none. */
   readonly startSearch?: (job: SearchJob, threads: number) => void
   /** Starts the other threads of random runs, one for each port; absent if there are none. */

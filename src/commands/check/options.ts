@@ -3,8 +3,10 @@
 import type { Shard } from "../../engine/index.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 import type { IncidentTrace } from "../../incidents/load.ts"
-import type { searchTimings, TimingOptions } from "../../incidents/timings/search.ts"
+import type { searchTimings } from "../../incidents/timings/search.ts"
+import type { runWeakScripts } from "../../incidents/weak-settings.ts"
 import { QuorateError } from "../../support/errors.ts"
+import type { Candidates } from "../replay/guesses.ts"
 import type { TraceEvents } from "./trace-events.ts"
 
 /** How to check a scenario. `run` has only the settings that replace those of the scenario. */
@@ -17,10 +19,14 @@ export interface CheckOptions {
   readonly trace?: TraceEvents | undefined
   /** Set if they are timings of the events of an incident. */
   readonly incident?: IncidentToCheck | undefined
+  /** The code for the events that show a weak setting, which only the models of a cluster load. */
+  readonly runWeakScripts?: typeof runWeakScripts | undefined
   readonly run: RunSettings
   readonly budget?: number | undefined
   /** Whether the strategy `mixed` uses all of the budget, because no number of runs was given. */
   readonly isEndless: boolean
+  /** Set if the host ends an endless search by interrupting it. That counts as the end of its time. */
+  readonly endsWhenStopped?: boolean
   readonly maxMemory?: number | undefined
   /** The file in which an exhaustive search is saved, and the seconds between two saves. */
   readonly checkpoint?: string | undefined
@@ -35,14 +41,19 @@ export interface CheckOptions {
   readonly strict: boolean
   /** Whether the liveness properties are left out. */
   readonly isSafetyOnly?: boolean
+  /** Whether the properties of the servers' internal state are left out. */
+  readonly isClientsOnly?: boolean
+  /** The goals that a pass must reach. By default all. */
+  readonly demandedGoals?: readonly string[] | undefined
   /** Whether stderr also gets the thread count and early progress. */
   readonly verbose?: boolean
   readonly search: SearchRequest
 }
 
 /** An incident, with the code that only some models and commands load. */
-export interface IncidentToCheck extends Pick<TimingOptions, "explain"> {
-  readonly settled: IncidentTrace
+export interface IncidentToCheck {
+  /** The settled run of each cluster that the file can stand for. */
+  readonly candidates: Candidates<IncidentTrace>
   readonly searchTimings: typeof searchTimings
 }
 

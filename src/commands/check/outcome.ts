@@ -1,12 +1,14 @@
 // The types that flow through a check: the context that each engine gets, its result, and the finished check.
 
-import type { KnownStates, Property, Report, RunTally, Step, Verdict, Violation } from "../../engine/index.ts"
+import type { KnownStates, Property, Report, RunTally, Step, Violation } from "../../engine/index.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 import type { IncidentTrace } from "../../incidents/load.ts"
-import type { Finding, TimingAdvice, TimingResults } from "../../incidents/timings/search.ts"
-import type { Doubt } from "../../search/doubts.ts"
+import type { TimingAdvice, TimingFinding, TimingResults } from "../../incidents/timings/search.ts"
+import type { Evidence } from "../../report/decide.ts"
+import type { Report as Decided, ReportedDoubt } from "../../report/report.ts"
 import type { JobResult } from "../../search/job.ts"
 import type { MetDefect, SearchResult, UnusedCheckInput } from "../../search/report.ts"
+import type { CheckFinding } from "./check-finding.ts"
 import type { CheckHost } from "./host.ts"
 import type { CheckOptions } from "./options.ts"
 import type { CheckpointStatus } from "./saved-search.ts"
@@ -38,6 +40,12 @@ export interface EngineResult {
   readonly workers: number
   /** The known bugs that it hit. Absent where it did not look for them. */
   readonly met?: readonly MetDefect[]
+  /** By violated property of the report: the known bug that fails the check. */
+  readonly blamed?: Readonly<Record<string, string>> | undefined
+  /** Doubts that only this engine knows of. */
+  readonly doubts?: readonly ReportedDoubt[]
+  /** Set by the check of given events, whose findings are not those of a search. */
+  readonly evidence?: Omit<Evidence<CheckFinding, ReportedDoubt>, "otherwise"> & Pick<Decided, "outcome">
   /** By property of the user: a known bug that violates it. */
   readonly ownViolations?: Readonly<Record<string, string>>
   /**
@@ -50,7 +58,7 @@ export interface EngineResult {
   /** Set by the check of a trace. */
   readonly timings?: TimingsReport
   /** Set by the check of an incident. `shown` is the finding behind the violation of the report. */
-  readonly incident?: TimingResults & { readonly settled: IncidentTrace; readonly shown: Finding | undefined }
+  readonly incident?: TimingResults & { readonly settled: IncidentTrace; readonly shown: TimingFinding | undefined }
   /** The states of a saved search that random runs are compared with. */
   readonly known?: KnownStates | undefined
   readonly checkpoint?: CheckpointStatus | undefined
@@ -82,11 +90,9 @@ export function violationsOf(report: Report): readonly Violation[] {
   return report.violation === undefined ? [] : [report.violation]
 }
 
-/** A finished check: the scenario, the settings, and the result. */
-export interface CheckResult extends EngineResult {
+/** A finished check: its report, and all that the search has found. A goal that is reached has the outcome `reached`. */
+export interface CheckResult extends Omit<EngineResult, "doubts">, Decided<CheckFinding> {
   readonly settings: RunSettings
-  /** The verdict of the report, or `undecided` if the run was stopped too early. */
-  readonly verdict: Verdict | "reached"
   /** Whether it looked for a goal, and checked no property. */
   readonly isGoalSearch: boolean
   readonly stopped: StopReason | undefined
@@ -98,18 +104,17 @@ export interface CheckResult extends EngineResult {
   readonly newLosses: readonly string[]
   /** The user's properties that could read nothing in any run. With one of them, a check does not pass. */
   readonly unreadProperties: readonly string[]
-  /** All reasons why it does not pass without a violation, the three above among them. */
-  readonly doubts: readonly Doubt[]
   /** The properties that some runs skipped, because a replaced rule had decided against them. */
   readonly contradicted: readonly string[]
   /** A liveness property that was violated first, if the report has a violation of safety instead. */
   readonly stalled?: string | undefined
-  /**
-   * If the violation is a known bug that the scenario does not list: the check with all of them listed, which found no
-   * other.
-   */
-  readonly afterKnownBug?: CheckResult
   /** For an incident: what would have prevented a loss, and the known bugs behind a loss or a stall. */
   readonly advice?: TimingAdvice | undefined
   readonly seconds: number
+}
+
+/** The fields of a check that every report has. */
+export function toReport(checked: CheckResult): Decided<CheckFinding> {
+  const { verdict, outcome, violations, tolerated, doubts, notes, build } = checked
+  return { verdict, ...(outcome !== undefined && { outcome }), violations, tolerated, doubts, notes, build }
 }

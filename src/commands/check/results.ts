@@ -27,5 +27,7 @@ export const checksAllProperties = ({ scenario: { system, config }, properties }
 export function listSkippedProperties(checked: CheckScope): readonly Property<object>[] {
   const { system, config } = checked.scenario
   const others = checksAllProperties(checked) ? (system.unpromised?.(config) ?? []) : []
-  return others.filter((one) => !isNotice(one) && !has(checked.properties, one.name))
+  const isByDesign = (one: Property<object>): boolean =>
+    isNotice(one) || system.harms?.lossProperties.includes(one.name) === true
+  return others.filter((one) => !isByDesign(one) && !has(checked.properties, one.name))
 }

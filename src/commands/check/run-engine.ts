@@ -17,6 +17,7 @@ import { hasOwnCode } from "../../formats/spec/model-origin.ts"
 import { listConditional } from "../../formats/spec/property-names.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
 import { selectDemanded, withDemandedSituations } from "../../search/doubts.ts"
+import { isInternal } from "../../search/leniency.ts"
 import { formatBuild } from "../../support/build-id.ts"
 import { omitUndefined } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
@@ -24,12 +25,11 @@ import { listNamedProperties, selectProperties, withNoticeTracking } from "./cho
 import { negateGoal, withoutRuledOutGoals, withUnseenNotices } from "./goal.ts"
 import type { CheckContext, EngineResult } from "./outcome.ts"
 import {
-  findOtherBuild,
-  isFormerSearch,
+  chooseUse,
+  formatIdentity,
   loadKnownStates,
   newCheckpointWriter,
-  openSavedSearch,
-  resolveSearchIdentity,
+  readSavedSearch,
   withFileName,
 } from "./saved-search.ts"
 import { referToSystem } from "./threads/jobs.ts"
@@ -50,7 +50,8 @@ export function runEngine(given: Scenario, context: CheckContext, more: ExploreO
       : [negateGoal(scenario, goal)]
   const properties = [
     ...withAllowedLosses(scenario.system, model, chosen, allowedLosses).filter(
-      ({ kind }) => !request.isSafetyOnly || kind !== "afterHealing",
+      (one) =>
+        !(request.isSafetyOnly && one.kind === "afterHealing") && !(request.isClientsOnly && isInternal(scenario, one)),
     ),
     ...(request.deadlock ? [noDeadlockIn(model)] : []),
   ]
@@ -137,36 +138,31 @@ function searchAll(
     crew: workers > 1 ? newSearchPool(host, scenario, workers, how) : undefined,
     memoryLeft: (needed) => bytesLeft(host, request, needed),
   })
-  const searchFrom = (place: Checkpoint | undefined): Report =>
-    withFileName(file, () => {
-      const saved = place?.load === undefined || file === undefined ? undefined : openSavedSearch(host, file)
-      const of = resolveSearchIdentity(scenario, saved)
-      return exhaustive(model, properties, { ...options, ...(place && { checkpoint: place }), of })
-    })
-  if (file === undefined || checkpoint?.load === undefined) return searchFrom(checkpoint)
+  const searchFrom = (place: Checkpoint | undefined, of = formatIdentity(scenario, request)): Report =>
+    withFileName(file, () => exhaustive(model, properties, { ...options, ...(place && { checkpoint: place }), of }))
+  const known = file === undefined || checkpoint?.load === undefined ? undefined : readSavedSearch(host, file)
+  if (known === undefined) return searchFrom(checkpoint)
 
   const asked = { properties: properties.map(({ name }) => name), all: all === true, symmetry }
-  const otherBuild = withFileName(file, () => findOtherBuild(openSavedSearch(host, file), scenario, asked))
-  if (otherBuild !== undefined)
-    host.err(
-      `note: ${file}: ${otherBuild} began this search, and this is ${formatBuild()}. It continues if a sample of its states fits the model, but a proof must then be repeated from the start. To save that time, finish the search with ${otherBuild}, or delete the file`,
-    )
+  const use = withFileName(file, () => chooseUse(known, scenario, request, asked))
+  if (use.kind === "resume") return searchFrom(checkpoint, use.of)
   function beginAgain(reason: string): Report {
     host.status("")
     host.err(`note: ${file}: another build of Quorate saved this search, and ${reason}: it begins again`)
     return searchFrom(checkpoint && omitUndefined<Checkpoint>({ ...checkpoint, load: undefined }))
   }
+  if (use.kind === "restart") return beginAgain("this one cannot continue it")
+  host.err(
+    `note: ${file}: ${use.savedBy} began this search, and this is ${formatBuild()}. It continues if a sample of its states fits the model, but a proof must then be repeated from the start. To save that time, finish the search with ${use.savedBy}, or delete the file`,
+  )
   let continued: Report
   try {
-    continued = searchFrom(checkpoint)
+    continued = searchFrom(checkpoint, use.of)
   } catch (error) {
     // A saved counterexample that does not replay looks like a nondeterministic model, which a new search would show again.
-    const unusableCodes = otherBuild === undefined ? ["FILE"] : ["FILE", "BAD_MODEL"]
-    if (!(error instanceof QuorateError && unusableCodes.includes(error.code))) throw error
-    if (otherBuild === undefined && !isFormerSearch(openSavedSearch(host, file), scenario)) throw error
+    if (!(error instanceof QuorateError && ["FILE", "BAD_MODEL"].includes(error.code))) throw error
     return beginAgain("this one cannot continue it")
   }
-  if (otherBuild === undefined) return continued
   if (restsOnAllStates(continued)) return beginAgain("a proof needs all states to be checked by this one")
   return withoutShortestClaim(continued)
 }

@@ -1,27 +1,32 @@
 // Checks other timings of an incident, and reports them like the random runs of any check.
 //
-// The "settled" run is the timing in which the cluster settles after each event. A finding is a property that some
-// timing violates. Its `causes` are the known bugs that explain it, and it `isVisible` if a client or an administrator
-// sees it. `worst` is a timing that loses more data than the settled run, or else one that ends in an outage.
+// The "settled" run is the timing in which the cluster settles after each event. All timings are the user's own events,
+// so each harm in any of them fails the check, as it does in `replay`. `worst` is a timing that loses more data than the
+// settled run, or else one that ends in an outage.
 
-import { isNotice, type Property, type RandomReport, SituationWatch } from "../../engine/index.ts"
+import { isNotice, type Property, type RandomReport, SituationWatch, type Violation } from "../../engine/index.ts"
 import { buildRandomReport } from "../../engine/random/count/random-report.ts"
-import { replacedRules } from "../../formats/spec/extension.ts"
+import { readAccepted } from "../../formats/spec/allowed-losses.ts"
 import { exceptionIn, selectByNames, withNotices } from "../../formats/spec/property-names.ts"
 import { type Scenario, withConfig } from "../../formats/spec/scenario.ts"
 import { propertiesByName } from "../../formats/spec/system.ts"
+import { listReleaseBugs } from "../../incidents/findings/known-bugs.ts"
 import type { IncidentTrace } from "../../incidents/load.ts"
-import type { Finding, TimingResults } from "../../incidents/timings/search.ts"
+import type { TimingFinding, TimingResults } from "../../incidents/timings/search.ts"
 import { listIncidentValues } from "../../incidents/written-values.ts"
+import { decide, findTolerance } from "../../report/decide.ts"
+import type { Finding } from "../../report/report.ts"
 import { selectDemanded } from "../../search/doubts.ts"
 import { deriveChance } from "../../search/plan.ts"
 import { type MetDefect, statesSeenMax } from "../../search/report.ts"
+import { cached } from "../../support/collections.ts"
 import { formatCount } from "../../support/text.ts"
+import { decideOverCandidates, summarise } from "../replay/guesses.ts"
 import { negateGoal } from "./goal.ts"
 import type { IncidentToCheck } from "./options.ts"
 import type { CheckContext, EngineResult } from "./outcome.ts"
 import { planSearch } from "./run-mixed.ts"
-import { TimingCounts } from "./timing-counts.ts"
+import { doubtIdleEvents, TimingCounts } from "./timing-counts.ts"
 import { toTimingsScenario } from "./trace-events.ts"
 
 /**
@@ -33,9 +38,28 @@ export function toIncidentScenario({ incident, property }: IncidentTrace): Scena
   return { ...scenario, chosen: { rules: [], budgets: [], values: listIncidentValues(incident.plan) } }
 }
 
+/** Checks the timings of each cluster that the file can stand for. The result shows the first. */
 export function runIncidentTimings(scenario: Scenario, context: CheckContext, given: IncidentToCheck): EngineResult {
+  const { candidates } = given
+  const [first, ...others] = candidates
+  // These come first and have an end, so that `--budget` leaves time for each.
+  const finite = { ...context, request: { ...context.request, isEndless: false } }
+  const later = context.request.goal === undefined ? others : []
+  const results = later.map(({ trace }) => runCandidate(toIncidentScenario(trace), finite, trace, given))
+  const result = runCandidate(scenario, context, first.trace, given)
+  const reports = [decide(result.evidence), ...results.map(({ evidence }) => decide(evidence))] as const
+  const { verdict, violations, doubts, notes } = decideOverCandidates(candidates, reports, reports.map(summarise))
+  if (verdict !== "undecided") {
+    const findings = [...result.evidence.findings, ...violations.slice(reports[0].violations.length)]
+    return { ...result, evidence: { ...result.evidence, findings, notes } }
+  }
+  const { violation: _, ...report } = result.report
+  const incident = { ...result.incident, shown: undefined }
+  return { ...result, report, incident, evidence: { faults: "given", findings: [], doubts } }
+}
+
+function runCandidate(scenario: Scenario, context: CheckContext, settled: IncidentTrace, given: IncidentToCheck) {
   const { request, watch } = context
-  const { settled, explain } = given
   const { system } = scenario
   const { seed, runs, isEndless, goal, propertyNames } = planSearch(scenario, context)
   const names = propertyNames ?? scenario.propertyNames ?? ["all"]
@@ -49,10 +73,15 @@ export function runIncidentTimings(scenario: Scenario, context: CheckContext, gi
   const named = goal === undefined ? [...names.filter((one) => exceptionIn(one) === undefined), ...own] : [goal]
   const counts = new TimingCounts(settled)
   const situations = new SituationWatch(selectDemanded(system, selectProperties(settled.config), named))
+  const { file, options } = settled.incident.plan
+  const accepted = readAccepted(file.document, { ...settled, root: options.root })
+  const rule = { faults: "given", accepted, strict: request.strict } as const
+  const fails = (finding: Finding): boolean => findTolerance(finding, rule) === undefined
   const results = given.searchTimings(settled, {
     selectProperties,
     named,
-    explain: goal === undefined ? explain : () => [],
+    fails,
+    isGoalSearch: goal !== undefined,
     chanceOf: (timing) => deriveChance(seed, "timing", timing),
     goesOn: (tried, findings) => (isEndless || tried < runs) && (goal === undefined || findings.length === 0),
     shouldStop: watch.shouldStop,
@@ -63,62 +92,84 @@ export function runIncidentTimings(scenario: Scenario, context: CheckContext, gi
       watch.onProgress({ runs: tried, steps, distinct, generated: tried + steps, depth: 0, frontier: 0 })
     },
   })
-  // A user's rule may be what makes a known bug harmful.
-  const exemptsKnown = !request.strict && replacedRules(system).length === 0
-  const shown = chooseViolation(results, exemptsKnown)
+  const failing = results.findings.filter(fails)
+  const shown = failing.find(({ trace }) => trace === results.worst?.trace) ?? failing[0]
   const trace = shown?.trace ?? settled
   const applicable = selectProperties(trace.config)
-  const properties = selectProperties(scenario.config).filter(({ name }) => applicable.some((one) => one.name === name))
+  const selected = selectProperties(scenario.config).filter(({ name }) => applicable.some((one) => one.name === name))
+  // A harm to a record fails whichever properties are selected.
+  const isMissing = ({ name }: Property<object>): boolean =>
+    name === shown?.property && selected.every((one) => one.name !== name)
+  const properties = [...selected, ...propertiesByName(system, trace.config).filter(isMissing)]
   const isStopped = watch.stopped() !== undefined
   // All timings have the same events, so the share of a situation would say nothing.
   const uncounted = properties.map(({ exercisedBy: _, ...property }) => property as Property<object>)
-  const report = buildRandomReport(uncounted, { seed, statesSeenMax }, shown?.violation, {
+  const report = buildRandomReport(uncounted, { seed, statesSeenMax }, shown && toViolation(shown), {
     ...counts.totals(),
     isStopped,
   })
-  const known = results.findings.filter(
-    (one) => one.causes.length > 0 && one.violation.property !== shown?.violation.property,
-  )
+  const others = results.findings.filter((one) => one !== shown)
+  const outcome = nameOutcome(results, failing)
   return {
     scenario: withConfig(scenario, trace.config, trace.model),
     changed: shown?.fixes ?? [],
     properties,
-    report: withKnownViolations(report, known),
+    report: withOtherViolations(report, others),
     workers: 1,
     unexercised: situations.listUnexercised(),
     timings: counts.report(),
     incident: { ...results, settled, shown },
-    ...(goal === undefined && { met: known.flatMap((one) => toMetDefect(one, properties) ?? []) }),
+    evidence: {
+      ...rule,
+      findings: [...(shown ? [shown] : []), ...others].map((one) => toCheckFinding(one, properties)),
+      doubts: doubtIdleEvents(counts.report()),
+      ...(outcome !== undefined && { outcome }),
+    },
+    ...(goal === undefined && { met: others.flatMap((one) => toMetDefect(one, properties) ?? []) }),
   }
 }
 
-/**
- * Chooses the finding that fails the check: that of the worst timing, or else a visible one, or else one that no known
- * bug explains. With `exemptsKnown`, a known bug that clients do not see fails no check.
- */
-function chooseViolation({ findings, worst }: TimingResults, exemptsKnown: boolean): Finding | undefined {
-  const ofWorst = findings.find(({ violation }) => violation.property === worst?.violation?.property)
-  if (worst?.violation !== undefined && ofWorst !== undefined)
-    return { ...ofWorst, ...worst, violation: worst.violation }
+function nameOutcome({ worst, findings }: TimingResults, failing: readonly TimingFinding[]): string | undefined {
+  if (failing.some(({ violation }) => violation !== undefined)) return undefined
+  if (worst !== undefined) return "worse"
+  return findings.some(({ cause }) => "loss" in cause) ? "allowed-loss" : undefined
+}
+
+/** The report, the findings and the saved traces refer to a violation by its identity. */
+const wholeRuns = new WeakMap<TimingFinding, Violation>()
+
+/** A harm that violates no property stands for the whole run, which a saved trace then shows. */
+function toViolation(finding: TimingFinding): Violation {
+  const { violation, property } = finding
+  const { steps } = finding.trace.incident
   return (
-    findings.find(({ isVisible }) => isVisible) ??
-    findings.find(({ causes }) => causes.length === 0) ??
-    (exemptsKnown ? undefined : findings[0])
+    violation ??
+    cached(wholeRuns, finding, () => ({ property, where: {}, steps, length: steps.length, shortest: null }))
   )
 }
 
-/** A property that a known bug violates has not passed. */
-const withKnownViolations = (report: RandomReport, known: readonly Finding[]): RandomReport => ({
+const toCounterexample = (finding: TimingFinding, properties: MetDefect["properties"]) => {
+  const { config, model } = finding.trace
+  return { config, model, properties, violation: toViolation(finding), settings: finding.fixes }
+}
+
+function toCheckFinding(finding: TimingFinding, properties: MetDefect["properties"]) {
+  const { trace: _, timing: __, fixes: ___, violation: ____, ...own } = finding
+  return { ...own, counterexample: toCounterexample(finding, properties) }
+}
+
+/** A property that some timing violates has not passed. */
+const withOtherViolations = (report: RandomReport, others: readonly TimingFinding[]): RandomReport => ({
   ...report,
   properties: report.properties.map((one) =>
-    known.some(({ violation }) => violation.property === one.name) ? { ...one, verdict: "not-judged" } : one,
+    one.verdict === "passed" && others.some(({ property }) => property === one.name)
+      ? { ...one, verdict: "not-judged" }
+      : one,
   ),
 })
 
-function toMetDefect(
-  { causes: [cause], trace, violation, fixes }: Finding,
-  properties: MetDefect["properties"],
-): MetDefect | undefined {
-  const { config, model } = trace
-  return cause && { id: cause.bug.id, says: cause.bug.says, config, model, properties, violation, settings: fixes }
+function toMetDefect(finding: TimingFinding, properties: MetDefect["properties"]): MetDefect | undefined {
+  const { cause, trace } = finding
+  const bug = listReleaseBugs(trace).find(({ id }) => cause.kind === "known-bug" && id === cause.id)
+  return bug && { id: bug.id, says: bug.says, ...toCounterexample(finding, properties) }
 }

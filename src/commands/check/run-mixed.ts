@@ -62,6 +62,7 @@ export function toEngineResult(
     properties,
     report,
     searched,
+    blamed: searched.blamed,
     ...(goal === undefined && { met }),
   }
 }

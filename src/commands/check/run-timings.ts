@@ -6,7 +6,7 @@
 
 import { type Chance, isNotice, type Model, retrace, type Step } from "../../engine/index.ts"
 import type { EventScript } from "../../engine/random/generate/retime.ts"
-import { newRetimer, type Retimer } from "../../engine/random/sample-timings.ts"
+import { type CheckedTiming, newRetimer, type Retimer } from "../../engine/random/sample-timings.ts"
 import { newDistinctStates } from "../../engine/random/walk/distinct-states.ts"
 import { observeCalls } from "../../formats/spec/rule-decisions.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
@@ -14,15 +14,17 @@ import { type BuiltCluster, type ClusterSpec, requireCluster, scenarioSpec } fro
 import { newSearchContext } from "../../search/context.ts"
 import { withoutObservation } from "../../search/coverage/probe.ts"
 import { blame } from "../../search/known-bugs/blame.ts"
+import { judgeHit, planHarmSearch } from "../../search/known-bugs/harm.ts"
 import { deriveChance, type SearchPlan } from "../../search/plan.ts"
 import { reportSearch, statesSeenMax } from "../../search/report.ts"
 import { shrinkTiming } from "../../search/shrink/shrink.ts"
-import { addTallies, emptyTally, type SearchTally, tallyRuns } from "../../search/tally.ts"
+import { addTallies, emptyTally, type NumberedFinding, type SearchTally, tallyRuns } from "../../search/tally.ts"
 import { cached } from "../../support/collections.ts"
 import { formatCount } from "../../support/text.ts"
 import { partAt } from "../../support/validate.ts"
 import type { CheckContext, EngineResult, TimingsReport } from "./outcome.ts"
 import { planSearch, toEngineResult } from "./run-mixed.ts"
+import { doubtIdleEvents } from "./timing-counts.ts"
 import type { TraceEvents } from "./trace-events.ts"
 
 /**
@@ -39,8 +41,8 @@ interface ClusterTimings {
 }
 
 /**
- * Checks a trace as it is written, and then other timings of its events, up to the first violation that is no known
- * bug.
+ * Checks a trace as it is written, and then other timings of its events, up to the first violation that fails. A known
+ * bug that clients do not see is fixed for the later timings, each of which also runs with it, to look for a harm.
  */
 export function runTimings(scenario: Scenario, context: CheckContext, trace: TraceEvents): EngineResult {
   const { host, watch } = context
@@ -51,12 +53,12 @@ export function runTimings(scenario: Scenario, context: CheckContext, trace: Tra
   const impossible = new Map<Step, number>()
   const counts = { tried: 0, complete: 0, settled: 0 }
   let tally = emptyTally
+  let blamedBug: string | undefined
   const count = (more: Partial<SearchTally>): void => {
     tally = addTallies(tally, more)
   }
 
-  function prepare(isLifted: boolean): ClusterTimings {
-    const spec = { ...scenarioSpec(Object.keys(tally.knownBugs)), ...(isLifted && { settings: { prompt: [] } }) }
+  function prepare(spec: ClusterSpec): ClusterTimings {
     return cached(used, JSON.stringify(spec), () => {
       const cluster = requireCluster(search.buildWithHistory, spec)
       const retimer = newRetimer(cluster.model, cluster.properties.map(withoutObservation), statesSeenMax)
@@ -67,13 +69,15 @@ export function runTimings(scenario: Scenario, context: CheckContext, trace: Tra
   function tryTiming(number: number): void {
     const chance = deriveChance(plan.seed, "timing", number)
     const isOwn = number === 0 || chance.happens(probabilities.ownPrompt)
-    const { spec, cluster, retimer } = prepare(liftsPrompt && !isOwn)
+    const timed = { ...scenarioSpec(), ...(liftsPrompt && !isOwn && { settings: { prompt: [] } }) }
+    const { spec, cluster, retimer } = prepare({ ...timed, fixedBugs: Object.keys(tally.knownBugs) })
     const kept = number === 0 ? trace.steps.length : isOwn ? drawKeptLength(trace, chance) : 0
     // The replaced rules that decided differently from the original in this timing.
     const differingRuns: Record<string, number> = {}
+    const [script, seed] = [writeScript(trace, kept), chance.below(2 ** 31)]
     const timing = observeCalls(
       ({ rule, differs }) => differs && Object.assign(differingRuns, { [rule]: 1 }),
-      () => retimer.run(writeScript(trace, kept), chance.below(2 ** 31)),
+      () => retimer.run(script, seed),
     )
     count({ differingRuns, differingNewRuns: differingRuns })
     // Without `prompt`, the fault that delays a prompt channel does not exist, because every channel can be late.
@@ -83,6 +87,14 @@ export function runTimings(scenario: Scenario, context: CheckContext, trace: Tra
     counts.tried += 1
     counts.complete += Number(timing.isWhole && missed.length === 0)
     counts.settled += Number(timing.isWhole && missed.length === 0 && timing.isSettled)
+    attribute({ spec, cluster }, timing, number)
+    const harmSearch = planHarmSearch(plan, tally.knownBugs)
+    if (harmSearch === undefined || tally.finding !== null) return
+    const withBugs = prepare({ ...timed, fixedBugs: harmSearch.fixedBugs, isClientsOnly: true })
+    attribute(withBugs, withBugs.retimer.run(script, seed), number)
+  }
+
+  function attribute({ spec, cluster }: Omit<ClusterTimings, "retimer">, timing: CheckedTiming, number: number): void {
     // A violation is confirmed by a replay if the cluster never settled. Timing 0 also replays the trace's own
     // violation, because a stored stall may need its recorded order of healing steps.
     const suspected = timing.violation ?? (number === 0 ? trace : undefined)
@@ -90,8 +102,14 @@ export function runTimings(scenario: Scenario, context: CheckContext, trace: Tra
     const violation = isCertain ? timing.violation : suspected && retrace(cluster.model, cluster.properties, suspected)
     if (violation === undefined) return
     const { knownBug, ...blamed } = blame(search, { spec, violation })
-    const finding = { ...blamed, job: number }
-    count(knownBug === undefined ? { finding } : { knownBugs: { [knownBug]: finding } })
+    const bug = plan.knownDefects.find(({ id }) => id === knownBug)
+    const finding: NumberedFinding = { ...(bug === undefined ? blamed : judgeHit(search, bug, blamed)), job: number }
+    if (bug !== undefined && finding.kind !== "harmful") {
+      count({ knownBugs: { [bug.id]: finding } })
+      return
+    }
+    blamedBug = bug?.id
+    count({ finding })
   }
 
   while ((plan.isEndless || counts.tried < plan.runs) && tally.finding === null && !watch.shouldStop()) {
@@ -104,6 +122,7 @@ export function runTimings(scenario: Scenario, context: CheckContext, trace: Tra
   const isStopped = watch.stopped() !== undefined
   const states = newDistinctStates(statesSeenMax)
   for (const { spec, cluster, retimer } of used.values()) {
+    if (spec.isClientsOnly) continue
     const made = retimer.tally()
     count(tallyRuns(cluster, spec, made))
     states.addAll(made.states)
@@ -122,7 +141,8 @@ export function runTimings(scenario: Scenario, context: CheckContext, trace: Tra
     impossible: impossible.get(one) ?? 0,
   }))
   const timings: TimingsReport = { ...counts, events }
-  return { ...toEngineResult(scenario, plan, searched), workers: 1, timings }
+  const blamed = finding && blamedBug !== undefined ? { [finding.violation.property]: blamedBug } : {}
+  return { ...toEngineResult(scenario, plan, searched), blamed, doubts: doubtIdleEvents(timings), workers: 1, timings }
 }
 
 /** The events are given, so they need not reach any goal. */

@@ -1,108 +1,114 @@
 // Saves an exhaustive search in a checkpoint file, and decides whether an existing file belongs to the search that is
-// asked for. The file's `of` is its identity, as `formatIdentity` writes it. A model's `revision` goes up when a fix
-// changes its states. A "later choice" is a rule choice that was added after the first version, and `before` is the
-// value that keeps the earlier behaviour.
+// asked for. The file's `of` is its identity, as JSON.
+
+import * as z from "zod"
 import { sameData } from "../../engine/data.ts"
 import { type Checkpoint, type KnownStates, readKnownStates } from "../../engine/index.ts"
-import { dropIneffectiveChoices } from "../../formats/spec/configuration.ts"
-import { applyOverrides } from "../../formats/spec/overrides.ts"
+import {
+  hasSameStates,
+  isFormerSearch,
+  parseFormerIdentity,
+  type SearchOrigin,
+} from "../../formats/migrations/saved-search.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
-import { listLaterChoices, upgradeConfiguration } from "../../formats/trace/later-choices.ts"
+import { scenarioSchema } from "../../formats/spec/scenario-schema.ts"
 import { buildId } from "../../support/build-id.ts"
+import { tryParseJson } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { partAt } from "../../support/validate.ts"
+import { formatList } from "../../support/text.ts"
 import { version } from "../../support/version.ts"
 import type { CheckHost } from "./host.ts"
 import type { CheckOptions } from "./options.ts"
+import { describeQuestion, hashData } from "./question.ts"
 
-type SearchTarget = Pick<Scenario, "config" | "system" | "model">
+const identitySchema = z.object({
+  version: z.string(),
+  build: z.string(),
+  revision: z.int(),
+  config: z.unknown(),
+  /** The hash of each part of the question, so that a refusal can name those that differ. */
+  question: z.record(z.string(), z.string()),
+})
 
-const revisionOf = ({ system, config }: SearchTarget): number => system.revision?.(config) ?? 0
+type Identity = z.infer<typeof identitySchema>
 
-/**
- * Identifies a search, besides its model and properties, as `VERSION@BUILD+REVISION CONFIG`. The version and the build are those that
- * began the search. A revision of 0 is left out, and files from before build ids have no `@BUILD`.
- */
-const formatIdentity = (scenario: SearchTarget): string =>
-  `${version()}@${buildId()}${revisionOf(scenario) === 0 ? "" : `+${revisionOf(scenario)}`} ${JSON.stringify(scenario.config)}`
+const describeModel = ({ system, config }: Scenario) => ({ system, config, revision: system.revision?.(config) ?? 0 })
 
-const parseRevision = (of: string): number => Number(/^\S+\+(\d+) /.exec(of)?.[1] ?? 0)
-
-/**
- * The identity under which a saved search continues. A file of an earlier version has another number and may lack choices
- * that were added later; if it means the same configuration, the search keeps the identity of the file.
- */
-export function resolveSearchIdentity(scenario: SearchTarget, load: Checkpoint["load"]): string {
-  const known = load === undefined ? undefined : readKnownStates(load)
-  return known !== undefined && matchesScenario(known, scenario) ? known.of : formatIdentity(scenario)
+function identify(scenario: Scenario, request: CheckOptions): Identity {
+  const { config, revision } = describeModel(scenario)
+  const hashes = Object.entries(describeQuestion(scenario, request)).map(([key, part]) => [key, hashData(part)])
+  return { version: version(), build: buildId(), revision, config, question: Object.fromEntries(hashes) }
 }
 
-/**
- * Names the build that began a saved search, if it is another one and the search is the one that is asked for now. A file of a
- * different search is never replaced, because the user may have named it by mistake.
- */
-export function findOtherBuild(
-  load: Checkpoint["load"],
-  scenario: SearchTarget,
+/** The `of` of a search that begins now. */
+export const formatIdentity = (scenario: Scenario, request: CheckOptions): string =>
+  JSON.stringify(identify(scenario, request))
+
+const parseIdentity = (of: string): (SearchOrigin & Partial<Pick<Identity, "question">>) | undefined =>
+  identitySchema.safeParse(tryParseJson(of)).data ?? parseFormerIdentity(of)
+
+/** What a check may do with a saved search. */
+type SavedSearchUse =
+  /** This build has saved it for the same question. */
+  | { readonly kind: "resume"; readonly of: string }
+  /** Another build has saved the same states, but has checked them with its own rules and properties. */
+  | { readonly kind: "distrust"; readonly of: string; readonly savedBy: string }
+  /** An earlier model has searched the same scenario. */
+  | { readonly kind: "restart" }
+
+/** Throws if the file has a different search. Such a file is never replaced, because the user may have named it by mistake. */
+export function chooseUse(
+  known: KnownStates,
+  scenario: Scenario,
+  request: CheckOptions,
   asked: Pick<KnownStates, "properties" | "all" | "symmetry">,
-): string | undefined {
-  if (load === undefined) return undefined
-  const known = readKnownStates(load)
-  const { properties, all, symmetry } = known
-  if (!matchesScenario(known, scenario) || !sameData({ properties, all, symmetry }, asked)) return undefined
-  const [, savedVersion, build] = /^([^\s@+]*)(?:@(\w+))?/.exec(known.of) ?? []
-  if (build === buildId()) return undefined
-  return build === undefined ? `Quorate ${savedVersion}` : `build ${build}`
+): SavedSearchUse {
+  const { of, properties, all, symmetry } = known
+  const saved = known.model === scenario.model.name ? parseIdentity(of) : undefined
+  if (saved === undefined) throw otherSearchError(["the model"])
+  if (saved.build === buildId()) {
+    const { question } = identify(scenario, request)
+    const keys = Object.keys({ ...question, ...saved.question })
+    const differing = keys.filter((key) => question[key] !== saved.question?.[key])
+    if (differing.length > 0) throw otherSearchError(differing)
+    return { kind: "resume", of }
+  }
+  const model = describeModel(scenario)
+  if (hasSameStates(saved, model)) {
+    if (!sameData({ properties, all, symmetry }, asked)) throw otherSearchError(["properties, --all or --symmetry"])
+    return { kind: "distrust", of, savedBy: saved.build ? `build ${saved.build}` : `Quorate ${saved.version}` }
+  }
+  if (isFormerSearch(saved, model)) return { kind: "restart" }
+  throw otherSearchError(["config"])
 }
 
-/** Whether a saved search is of the model and the configuration of a scenario. */
-function matchesScenario({ model: searched, of }: KnownStates, scenario: SearchTarget): boolean {
-  if (searched !== scenario.model.name || parseRevision(of) !== revisionOf(scenario)) return false
-  const written = parseConfig(of)
-  return written !== null && meansSameConfig(upgradeConfiguration(scenario.system, written), scenario)
+/** What a user has changed can change derived parts of the question too. Those are named only if nothing else differs. */
+function otherSearchError(differing: readonly string[]): QuorateError {
+  const flags = differing.filter((name) => name.startsWith("--"))
+  const keys = differing.includes("config") ? ["config"] : differing.filter((name) => name in scenarioSchema.shape)
+  const names = [flags, keys].find(({ length }) => length > 0) ?? differing
+  return new QuorateError(
+    "FILE",
+    `the saved search cannot be resumed: it belongs to another search, which differs in ${formatList(names)}. Delete the file, or name another one`,
+  )
 }
 
-const meansSameConfig = (written: unknown, { system, config }: SearchTarget): boolean =>
-  sameData(dropIneffectiveChoices(system, written), dropIneffectiveChoices(system, config))
-
-/** The configuration in the identity of a saved search, or null if it has none. */
-function parseConfig(of: string): unknown {
-  const [, written = "null"] = /^\S+ (.*)$/s.exec(of) ?? []
+/** What a saved search says about itself, if the file exists. */
+export function readSavedSearch({ checkpoint }: CheckHost, file: string): KnownStates | undefined {
+  const { load, close } = checkpoint?.(file, Number.POSITIVE_INFINITY) ?? {}
   try {
-    return JSON.parse(written)
-  } catch {
-    return null
+    return load && withFileName(file, () => readKnownStates(load))
+  } finally {
+    close?.()
   }
 }
 
-/**
- * Whether an earlier version of Quorate saved a search of this scenario. Its states are of no use if the model has changed
- * since, so the search then begins again. A file is from an earlier version if it has a lower revision, or lacks a choice.
- */
-export function isFormerSearch(load: Checkpoint["load"], scenario: SearchTarget): boolean {
-  if (load === undefined) return false
-  const { model, system, config } = scenario
-  const { model: searched, of } = readKnownStates(load)
-  const written = parseConfig(of)
-  const later = listLaterChoices(system)
-  if (searched !== model.name || written === null) return false
-  if (later.every(({ path }) => partAt(written, path) !== undefined))
-    return parseRevision(of) < revisionOf(scenario) && meansSameConfig(written, scenario)
-  const changed = later.filter(({ path, before }) => (partAt(written, path) ?? before) === before)
-  const current = changed.map(({ id, path }) => ({ text: id, path, value: partAt(config, path) }))
-  return meansSameConfig(applyOverrides(system, written, current), scenario)
-}
-
-/** Opens a saved search to read it, if the file exists. */
-export const openSavedSearch = ({ checkpoint }: CheckHost, file: string): Checkpoint["load"] =>
-  checkpoint?.(file, Number.POSITIVE_INFINITY).load
-
-/** The states that a saved search knows, to compare random runs with them. */
+/** The states that a saved search knows, to compare random runs with them. They do not depend on its properties. */
 export function loadKnownStates(host: CheckHost, file: string, scenario: Scenario): KnownStates {
-  const load = openSavedSearch(host, file)
-  if (load === undefined) throw new QuorateError("FILE", `${file}: there is no saved search`)
-  const known = withFileName(file, () => readKnownStates(load))
-  if (matchesScenario(known, scenario) && !known.symmetry) return known
+  const known = readSavedSearch(host, file)
+  if (known === undefined) throw new QuorateError("FILE", `${file}: there is no saved search`)
+  const saved = known.model === scenario.model.name && !known.symmetry ? parseIdentity(known.of) : undefined
+  if (saved !== undefined && hasSameStates(saved, describeModel(scenario))) return known
   throw new QuorateError(
     "FILE",
     `${file}: the search saved there has a different model or configuration, or used symmetry`,

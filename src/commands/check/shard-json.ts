@@ -1,10 +1,9 @@
 // The JSON in which a shard hands its result to `merge`, and its conversion. The `tally` has the counts of the shard's
 // runs, the hashes of its states in base64, and its violation (`broken`). The strategy `mixed` has another kind of
 // tally than the other strategies.
-import { createHash } from "node:crypto"
+
 import { endianness } from "node:os"
 import * as z from "zod"
-import { toCanonicalJson } from "../../engine/data.ts"
 import type { RunTally } from "../../engine/index.ts"
 import { listContradictedProperties } from "../../formats/spec/extension.ts"
 import type { Override } from "../../formats/spec/overrides.ts"
@@ -15,8 +14,10 @@ import type { SearchResult } from "../../search/report.ts"
 import type { SearchTally } from "../../search/tally.ts"
 import { buildId } from "../../support/build-id.ts"
 import { invariant } from "../../support/errors.ts"
+import { dropSecretsFromYaml } from "../../support/secrets/drop.ts"
 import type { CheckOptions } from "./options.ts"
 import type { CheckResult } from "./outcome.ts"
+import { describeQuestion, hashData } from "./question.ts"
 import { rulesThatDiffered } from "./replaced-rules.ts"
 
 const count = z.int().min(0)
@@ -59,7 +60,8 @@ export const shardSchema = z.object({
   source: z.object({ file: z.string(), text: z.string(), set: names, run: settings, module: z.string().optional() }),
   /** The resolved settings, which are the same in all shards. */
   check: settings.extend({
-    model: z.string(),
+    /** See `hashQuestion`. */
+    question: z.string(),
     property: names.nullable(),
     goal: z.string().nullable(),
     deadlock: z.boolean(),
@@ -80,21 +82,9 @@ export const shardSchema = z.object({
 
 export type ShardJson = z.infer<typeof shardSchema>
 
-/** A hash of data, whatever the order of its keys. */
-export const hashData = (data: unknown): string =>
-  createHash("sha256").update(toCanonicalJson(data)).digest("hex").slice(0, 32)
-
-/** Identifies a model with its configuration and properties. Hashes of states are written in the byte order of the machine. */
-export function hashModel(scenario: Scenario): string {
-  const { system, config, model, properties, allProperties, variations, knownDefects, allowedLosses } = scenario
-  const lists = [model.actions, properties, allProperties].map((list) => list.map(({ name }) => name))
-  return hashData([
-    system.name,
-    JSON.parse(JSON.stringify([config, variations, knownDefects, allowedLosses, scenario.tracesMaySet])),
-    lists,
-    endianness(),
-  ])
-}
+/** Identifies the question of a check. Hashes of states are written in the byte order of the machine. */
+export const hashQuestion = (scenario: Scenario, request: CheckOptions): string =>
+  hashData([describeQuestion(scenario, request), endianness()])
 
 /** The scenario of a shard as it was read, and the version of Quorate that read it. */
 export interface ShardOrigin {
@@ -121,7 +111,7 @@ export function encodeShard(
     build: buildId(),
     source: {
       file: scenario.file,
-      text,
+      text: dropSecretsFromYaml(text),
       set: overrides.map((override) => override.text),
       run,
       ...(module && { module: module.file }),
@@ -132,7 +122,7 @@ export function encodeShard(
     }),
     check: {
       ...(module && { module: module.digest }),
-      model: hashModel(scenario),
+      question: hashQuestion(scenario, request),
       ...settings,
       seed: report.seed,
       property: properties ?? null,

@@ -1,6 +1,7 @@
 import type { RunCounts } from "../../engine/random/count/run-counter.ts"
 import type { IncidentTrace } from "../../incidents/load.ts"
 import type { IncidentRun } from "../../incidents/run/run-incident.ts"
+import type { ReportedDoubt } from "../../report/report.ts"
 import { statesSeenMax } from "../../search/report.ts"
 import type { TimedEvent, TimingsReport } from "./outcome.ts"
 
@@ -78,4 +79,12 @@ export class TimingCounts {
   report(): TimingsReport {
     return { ...this.#timings, events: this.#events }
   }
+}
+
+/** A pass says nothing about events that no timing has had. */
+export function doubtIdleEvents({ tried, events }: TimingsReport): readonly ReportedDoubt[] {
+  const hasEffect = events.some(({ impossible, withoutEffect = 0 }) => impossible + withoutEffect < tried)
+  return hasEffect || tried === 0
+    ? []
+    : [{ kind: "noStep", says: "it checked nothing, because no event had an effect" }]
 }

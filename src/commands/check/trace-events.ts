@@ -2,12 +2,14 @@
 
 import type { Property, Step, Violation } from "../../engine/index.ts"
 import { listEvents } from "../../engine/random/generate/retime.ts"
+import { readAccepted } from "../../formats/spec/allowed-losses.ts"
 import { selectByNames } from "../../formats/spec/property-names.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
 import { propertiesByName } from "../../formats/spec/system.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatCount } from "../../support/text.ts"
+import type { Candidates } from "../replay/guesses.ts"
 
 /** A trace whose events a check tries in other timings. */
 export interface TraceEvents extends Pick<Violation, "property" | "steps" | "healing" | "loop"> {
@@ -24,7 +26,13 @@ const usualTimings = 300
  * The cluster of a trace as a scenario, with all properties that it guarantees and the trace's own, and the events to
  * try in it.
  */
-export function prepareTimings(trace: Trace): { readonly scenario: Scenario; readonly trace: TraceEvents } {
+export function prepareTimings(
+  [{ trace, document }, ...others]: Candidates,
+  root: string,
+): {
+  readonly scenario: Scenario
+  readonly trace: TraceEvents
+} {
   const { file, property, data, overrides } = trace
   const { steps, healing = [], loop = [] } = data
   const events = findEvents(trace)
@@ -36,7 +44,12 @@ export function prepareTimings(trace: Trace): { readonly scenario: Scenario; rea
     property,
   )
   const keepsPrompt = overrides.some(({ path }) => path[0] === "prompt")
-  return { scenario, trace: { property: property.name, steps, healing, loop, events, keepsPrompt } }
+  const accepted = readAccepted(document, { ...trace, root })
+  const guess = trace.guess && { ...trace.guess, listOtherConfigs: () => others.map((one) => one.trace.config) }
+  return {
+    scenario: { ...scenario, root, accepted, allowedLosses: data.allowedLosses ?? {}, guess },
+    trace: { property: property.name, steps, healing, loop, events, keepsPrompt },
+  }
 }
 
 /** A cluster as a scenario, with all properties that it guarantees and one more. */

@@ -6,7 +6,6 @@ import { exhaustive, type Model, sampleRuns } from "../../engine/index.ts"
 import type { ChangedRule } from "../../formats/spec/chosen.ts"
 import { addedActions } from "../../formats/spec/extension.ts"
 import { isCustom } from "../../formats/spec/model-origin.ts"
-import type { Scenario } from "../../formats/spec/scenario.ts"
 import { formatChoice, undoChoice } from "../../search/changed-rules.ts"
 import { newClusterBuilders, scenarioSpec } from "../../search/clusters/build.ts"
 import { createPlan } from "../../search/plan.ts"
@@ -27,12 +26,10 @@ export const hasVisitedAll = ({ report }: EngineResult): boolean =>
 export const skipsAlternatives = ({ scenario, searched }: Pick<EngineResult, "scenario" | "searched">): boolean =>
   scenario.variations.length > 0 && searched === undefined
 
-/** The scenario of a result, with a note if its `vary` was not used. */
-export function noteUnsearchedAlternatives(outcome: EngineResult): Scenario {
-  const { scenario } = outcome
-  const note = "The alternatives under vary were not searched, because only random runs of the strategy mixed use them."
-  return skipsAlternatives(outcome) ? { ...scenario, notes: [...scenario.notes, note] } : scenario
-}
+export const noteUnsearchedAlternatives = (outcome: Pick<EngineResult, "scenario" | "searched">): readonly string[] =>
+  skipsAlternatives(outcome)
+    ? ["The alternatives under vary were not searched, because only random runs of the strategy mixed use them."]
+    : []
 
 export function findUnusedInput(outcome: EngineResult, shouldStop: () => boolean): UnusedCheckInput {
   const { scenario, report, searched } = outcome

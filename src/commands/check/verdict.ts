@@ -1,12 +1,17 @@
-// Decides the verdict of a check. It is that of the engine, unless a doubt withdraws a pass. A doubt is a reason why
-// the runs say too little, such as a named property whose situation never occurred, or a setting without effect.
+// Decides the verdict of a check from its findings and its doubts. A doubt is a reason why the runs say too little, such
+// as a named property whose situation never occurred, or a setting without effect.
 
-import type { Report, Verdict } from "../../engine/index.ts"
+import { isNotice, type Report, type Verdict } from "../../engine/index.ts"
+import { isSetBy } from "../../formats/spec/known-bugs.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
-import { tryOverrides } from "../../formats/spec/variations.ts"
+import { applyEachAlternative, tryOverrides } from "../../formats/spec/variations.ts"
+import { decide, markOf } from "../../report/decide.ts"
+import type { Report as Decided, Judged, ReportedDoubt } from "../../report/report.ts"
+import { describeShortfall } from "../../search/changed-rules.ts"
 import { listClusterSettings } from "../../search/clusters/build.ts"
 import {
   type Doubt,
+  describeDoubt,
   doubtClusterSource,
   doubtUnexercised,
   exerciseAdvice,
@@ -14,23 +19,163 @@ import {
   findUnexercised,
   selectDemanded,
 } from "../../search/doubts.ts"
+import { toSearchRule } from "../../search/leniency.ts"
 import { doubtVariedProperties, doubtWrittenValues } from "../../search/written-values.ts"
+import type { CheckFinding } from "./check-finding.ts"
 import { listNamedProperties } from "./chosen-properties.ts"
+import { describeUncovered, listFindings } from "./findings.ts"
+import { decideGoalVerdict } from "./goal.ts"
 import { type CheckOptions, isNone } from "./options.ts"
 import type { CheckResult, EngineResult } from "./outcome.ts"
+import { noteUnsearchedAlternatives } from "./unused.ts"
 import type { StopReason } from "./watch.ts"
 
-/** A run that was interrupted, or ran out of memory, or of time before its first run ended, has decided nothing. */
-export function readEngineVerdict(
+interface CheckInput {
+  /** The scenario as it was read, and as it was searched. */
+  readonly given: Scenario
+  readonly scenario: Scenario
+  readonly request: CheckOptions
+  readonly stopped: StopReason | undefined
+}
+
+type Found = EngineResult & Pick<CheckResult, "idleRules" | "newLosses" | "unreadProperties">
+
+export function decideCheck(input: CheckInput, found: Found, shouldStop: () => boolean): Decided<CheckFinding> {
+  const { given, scenario, request, stopped } = input
+  const { report, evidence } = found
+  const notes = [...scenario.notes, ...noteUnsearchedAlternatives(found)]
+  if (request.goal !== undefined) {
+    const otherwise = decideGoalVerdict(report, stopped !== undefined)
+    const decided = decide<CheckFinding, ReportedDoubt>({ faults: "search", findings: [], notes, otherwise })
+    return report.violation === undefined ? decided : { ...decided, outcome: "reached" }
+  }
+  const findings = evidence?.findings ?? listFindings(found, shouldStop)
+  const otherwise = readEngineVerdict(report, stopped, request)
+  const decided = decide<CheckFinding, ReportedDoubt>({
+    ...(scenario.leniency ? toSearchRule(scenario.leniency) : { faults: "given" }),
+    ...evidence,
+    findings,
+    doubts: [
+      ...(evidence?.doubts ?? []),
+      ...(found.doubts ?? []),
+      ...[...findDoubts(scenario, request, found), ...findEmptyCheck(input, found, otherwise)].map(withWords),
+    ],
+    notes: [...notes, ...(evidence?.notes ?? [])],
+    otherwise,
+  })
+  const isPass = markOf(decided.verdict) === "✓" && scenario.leniency !== undefined
+  const isUnexplained = markOf(decided.verdict) === "?" && decided.doubts.length === 0
+  return {
+    ...decided,
+    violations: decided.violations.map((one) => withoutIdleAcceptance(one, input)),
+    ...(evidence?.outcome !== undefined && { outcome: evidence.outcome }),
+    ...(isPass && { notes: [...decided.notes, ...describeUncovered(given, scenario, findings)] }),
+    ...(isUnexplained && { doubts: explainOpenVerdict(report, decided.verdict, request).map(withWords) }),
+  }
+}
+
+/** No line of a file accepts a violation in a strict check, or a bug whose rule the command line sets. */
+function withoutIdleAcceptance(
+  violation: Judged<CheckFinding>,
+  { scenario, request }: CheckInput,
+): Judged<CheckFinding> {
+  const { accept: _, ...rest } = violation
+  const { cause } = violation
+  const { unexcusedDefects = [], overrides = [] } = scenario
+  const isSet =
+    cause.kind === "known-bug" && unexcusedDefects.some((bug) => bug.id === cause.id && isSetBy(bug, overrides))
+  return request.strict || isSet ? rest : violation
+}
+
+const withWords = (doubt: Doubt): ReportedDoubt => ({ ...doubt, says: describeDoubt(doubt) })
+
+const listMissedGoals = ({ properties }: Report, { demandedGoals }: CheckOptions): readonly string[] =>
+  properties
+    .filter(({ kind, verdict }) => kind === "sometimes" && verdict === "unreached")
+    .map(({ name }) => name)
+    .filter((name) => demandedGoals?.includes(name) ?? true)
+
+const hasStep = (report: Report): boolean =>
+  (report.engine === "random" ? report.steps : report.states.generated - 1) > 0
+
+/**
+ * The verdict if no finding fails the check. A run that was interrupted, or ran out of memory, or of time before its first
+ * run ended, has decided nothing.
+ */
+function readEngineVerdict(
   report: Report,
   stopped: StopReason | undefined,
-  { properties, deadlock }: CheckOptions,
-): Verdict {
-  const checksNothing = report.engine === "random" && isNone(properties) && !deadlock
-  const verdict = checksNothing && report.verdict === "unreached" ? "passed" : report.verdict
-  if (verdict === "violated" || stopped === undefined) return verdict
+  request: CheckOptions,
+): Exclude<Verdict, "violated"> {
   const hasRun = report.engine === "exhaustive" || report.runs > 0
-  return stopped === "time" && hasRun ? verdict : "undecided"
+  if (stopped !== undefined && !(stopped === "time" && hasRun)) return "undecided"
+  if (report.verdict === "violated") return "passed"
+  const missed = report.properties.filter(({ verdict }) => verdict === "unreached")
+  const missesOnlyOptionalGoals =
+    report.verdict === "unreached" &&
+    missed.length > 0 &&
+    missed.every(({ kind }) => kind === "sometimes") &&
+    listMissedGoals(report, request).length === 0 &&
+    hasStep(report)
+  if (!missesOnlyOptionalGoals) return report.verdict
+  return report.engine === "random" ? "passed" : report.bounds.length === 0 ? "holds" : "holds-to-bound"
+}
+
+/** Why the engine itself has given no pass. */
+function explainOpenVerdict(report: Report, verdict: Verdict, request: CheckOptions): readonly Doubt[] {
+  const ofLeadsTo = report.properties.flatMap(({ name, kind, verdict: own }): Doubt | [] => {
+    if (kind !== "leadsTo") return []
+    return report.engine === "random"
+      ? { kind: "leadsTo", name }
+      : own === "unreached"
+        ? { kind: "idleLeadsTo", name }
+        : []
+  })
+  if (verdict === "undecided") return ofLeadsTo.length > 0 ? ofLeadsTo : [{ kind: "stopped" }]
+  if (!hasStep(report)) return [{ kind: "noStep" }]
+  const missed = [
+    ...ofLeadsTo,
+    ...listMissedGoals(report, request).map((name): Doubt => ({ kind: "unreachedGoal", name })),
+  ]
+  return missed.length > 0 ? missed : [{ kind: "noProperty" }]
+}
+
+/** Doubts about a search that has checked nothing, or a named property that it could not have violated. */
+function findEmptyCheck({ scenario, request }: CheckInput, found: Found, verdict: Verdict): readonly Doubt[] {
+  const { report, properties, searched } = found
+  if (scenario.leniency === undefined || report.violation !== undefined) return []
+  if (isNone(request.properties) && !request.deadlock) return [{ kind: "noProperty" }]
+  const rare =
+    searched?.report.rareRules === undefined || found.idleRules.length > 0 ? [] : searched.report.changedRules
+  const isPass = markOf(verdict) === "✓"
+  return [
+    ...(isPass && !hasStep(report) && !request.deadlock ? [{ kind: "noStep" } as const] : []),
+    ...(isPass && properties.every(isNotice) && scenario.properties.length === 0
+      ? [{ kind: "noProperty" } as const]
+      : []),
+    ...rare.flatMap((one) => describeShortfall(one).map((why): Doubt => ({ kind: "rareRule", name: one.rule, why }))),
+    ...findUnmetPreconditions(scenario, listNamedProperties(scenario, request), found),
+  ]
+}
+
+/**
+ * A named property is checked also without its precondition, and a violation is then true. A pass counts only if the
+ * property could have failed: the scenario merely has more faults than it tolerates, or it says something in any case.
+ */
+function findUnmetPreconditions(scenario: Scenario, named: readonly string[], found: Found): readonly Doubt[] {
+  const { system, config, variations } = scenario
+  const unmet = (system.unpromised?.(config) ?? []).filter(
+    ({ name, kind }) => kind !== "sometimes" && named.includes(name),
+  )
+  if (unmet.length === 0) return []
+  const configs = found.searched ? applyEachAlternative(system, config, variations) : [config]
+  const possible = configs.flatMap((one) => [
+    ...[...system.properties(one), ...(system.conditional?.(one) ?? [])].map(({ name }) => name),
+    ...Object.keys(system.harms?.listCausesByDesign(one) ?? {}),
+  ])
+  return unmet
+    .filter(({ name }) => !possible.includes(name) && !system.isOptional?.(name))
+    .map(({ name }) => ({ kind: "unmetPrecondition", name, why: system.needOf?.(name) ?? "other settings" }))
 }
 
 /** The user's properties that no run could read. */
@@ -44,12 +189,7 @@ export function listUnreadProperties(
   return own.filter((name) => properties.every((one) => one.name !== name) || isUnjudged(name))
 }
 
-type Findings = Pick<
-  CheckResult,
-  "report" | "searched" | "properties" | "unexercised" | "idleRules" | "newLosses" | "unreadProperties"
->
-
-export function findDoubts(scenario: Scenario, request: CheckOptions, found: Findings): readonly Doubt[] {
+function findDoubts(scenario: Scenario, request: CheckOptions, found: Found): readonly Doubt[] {
   const { searched, idleRules, newLosses, unreadProperties } = found
   return [
     ...doubtClusterSource(scenario),
@@ -66,7 +206,7 @@ export function findDoubts(scenario: Scenario, request: CheckOptions, found: Fin
  * Doubts about properties that passed although their situation never occurred. A shard has only a part of the runs, so
  * `merge` decides that for it.
  */
-function findEmptyPasses(scenario: Scenario, request: CheckOptions, found: Findings): readonly Doubt[] {
+function findEmptyPasses(scenario: Scenario, request: CheckOptions, found: Found): readonly Doubt[] {
   const { report, properties, unexercised = [] } = found
   if (report.engine === "exhaustive")
     return doubtUnexercised(properties, unexercised, exerciseAdvice[report.verdict === "holds" ? "states" : "depth"])
@@ -86,7 +226,7 @@ function findEmptyPasses(scenario: Scenario, request: CheckOptions, found: Findi
  * Doubts about values that the user has written, but that had no effect in any run, for example because the
  * alternatives under `vary` replaced them. Here too, `merge` decides for a shard.
  */
-function findUnusedValues(scenario: Scenario, request: CheckOptions, found: Findings): readonly Doubt[] {
+function findUnusedValues(scenario: Scenario, request: CheckOptions, found: Found): readonly Doubt[] {
   const { system, config, chosen: { values = [] } = {} } = scenario
   const { report, searched, properties } = found
   const hasRun = report.engine === "exhaustive" || report.runs > 0

@@ -29,7 +29,7 @@ export function newCheckWatch(
   let stopped: StopReason | undefined
 
   function reasonToStop(): StopReason | undefined {
-    if (host.isInterrupted()) return "interrupted"
+    if (host.isInterrupted()) return request.endsWhenStopped ? "time" : "interrupted"
     if (budget < Number.POSITIVE_INFINITY && host.now() - start >= budget) return "time"
     return engine === "exhaustive" || bytesLeft(host, request) > 0 ? undefined : "memory"
   }

@@ -13,6 +13,8 @@ export interface ViolationSummary {
 /** The result of checking a model for all properties that it violates. */
 export interface FoundViolations {
   readonly breaks: readonly ViolationSummary[]
+  /** The same with their steps. */
+  readonly violations: readonly Violation[]
   /** Runs made in the last round, which broke nothing new, and runs planned for it; both 0 after an exhaustive search. */
   readonly runs: number
   readonly runsMax: number
@@ -41,7 +43,7 @@ export function findViolations(
     ...(memoryLeft === undefined ? {} : { memoryLeft }),
   })
   const isCut = verdict === "undecided" || bounds.some(({ bound }) => bound !== "depth")
-  return { breaks: violations.map(summariseViolation), runs: 0, runsMax: 0, isCut }
+  return { breaks: violations.map(summariseViolation), violations, runs: 0, runsMax: 0, isCut }
 }
 
 /** Runs end at the first violated property, so each further round leaves out the properties that are known to fail. */
@@ -58,13 +60,14 @@ function findRandomViolations(
 ): FoundViolations {
   const strategy = given === "mixed" ? "events" : given
   const breaks: ViolationSummary[] = []
+  const violations: Violation[] = []
   let isStopped = false
   const shouldStop = (): boolean => {
     isStopped ||= watch.shouldStop()
     return isStopped
   }
   for (let left = properties; ; left = left.filter(({ name }) => !breaks.some(({ property }) => property === name))) {
-    if (left.length === 0) return { breaks, runs, runsMax: runs, isCut: false }
+    if (left.length === 0) return { breaks, violations, runs, runsMax: runs, isCut: false }
     const report = explore(model, left, {
       ...watch,
       ...shrinking,
@@ -75,9 +78,11 @@ function findRandomViolations(
       ...(strategy === undefined ? {} : { strategy }),
       ...(healEvery === undefined ? {} : { healEvery }),
     })
-    if (report.violation === undefined) return { breaks, runs: report.runs, runsMax: runs, isCut: isStopped }
+    if (report.violation === undefined)
+      return { breaks, violations, runs: report.runs, runsMax: runs, isCut: isStopped }
+    violations.push(report.violation)
     breaks.push(summariseViolation(report.violation))
-    if (isStopped) return { breaks, runs: 0, runsMax: runs, isCut: true }
+    if (isStopped) return { breaks, violations, runs: 0, runsMax: runs, isCut: true }
   }
 }
 

@@ -2,13 +2,16 @@
 
 import { sameData } from "../../engine/data.ts"
 import { runFairly } from "../../engine/healing.ts"
-import { isNotice, type Property, type Refusal, replay, type Step } from "../../engine/index.ts"
+import { isNotice, type Property, replay, type Step } from "../../engine/index.ts"
 import { checkPropertyAt } from "../../formats/trace/judge.ts"
+import type { RunEvidence } from "../../incidents/findings/evidence.ts"
 import type { RunLosses } from "../../incidents/result/loss-watch.ts"
 import type { LoadedTrace } from "./load.ts"
 
 export interface Aftermath extends RunLosses {
   readonly last: object
+  /** The run of a trace, in a model that remembers all that is acknowledged. An incident has its own. */
+  readonly run?: Pick<RunEvidence, "cluster" | "steps" | "states">
   /** The outcomes that violate no property, and that `check` would report as seen. */
   readonly allowed: readonly Property<object>[]
 }
@@ -18,7 +21,9 @@ export function findAftermath(trace: LoadedTrace, steps: readonly Step[]): After
   if (incident !== undefined) return { ...incident.ending, last: incident.last.state, allowed: incident.notices }
   // Some notices need history that the model tracks only in this configuration.
   const watched = system.watched?.(config) ?? config
-  const { states } = replay(sameData(watched, config) ? model : system.model(watched), steps)
+  const cluster = { system, config: watched, model: sameData(watched, config) ? model : system.model(watched) }
+  const { states } = replay(cluster.model, steps)
+  const run = { cluster, steps: steps.slice(0, states.length - 1), states }
   const last = states.at(-1) as object
   const allowed = system
     .properties(watched)
@@ -27,7 +32,7 @@ export function findAftermath(trace: LoadedTrace, steps: readonly Step[]): After
         isNotice(one) &&
         states.some((state, at) => checkPropertyAt(one, state, states[at - 1], steps[at - 1]) !== null),
     )
-  return { last, allowed, lost: [], unacknowledged: [], lostTopics: [], ...incidents?.findLosses(states) }
+  return { last, run, allowed, lost: [], unacknowledged: [], lostTopics: [], ...incidents?.findLosses(states) }
 }
 
 /** Whether `--settle` would take more steps after this state. */
@@ -38,13 +43,3 @@ export const isUnsettled = ({ incidents, model }: LoadedTrace, state: object): b
     state,
     1,
   ).steps.length > 0
-
-/** Why a fault or a request of a trace is not possible, in Kafka's terms. */
-export function explainRefusedEvent(
-  { incidents, model, data }: LoadedTrace,
-  { kind, budget, index, step }: Refusal,
-): string | undefined {
-  if (incidents === undefined || kind !== "not-enabled" || budget !== undefined) return undefined
-  if (model.actions.find(({ name }) => name === step.action)?.kind === "protocol") return undefined
-  return incidents.explainImpossible(replay(model, data.steps.slice(0, index)).states.at(-1) as object, step)
-}

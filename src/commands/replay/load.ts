@@ -17,7 +17,7 @@ export interface LoadedTrace extends Trace {
   readonly incidents?: Incidents | undefined
 }
 
-interface TraceOptions extends Omit<LoadOptions, "systems"> {
+export interface TraceOptions extends Omit<LoadOptions, "systems"> {
   readonly incidents?: Incidents | undefined
   /** Whether to treat the faults and requests among the `steps` of a trace as the events of an incident. */
   readonly settles?: boolean | undefined

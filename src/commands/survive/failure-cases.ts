@@ -33,4 +33,4 @@ export function runFailureCases(
  * The case that does most harm. Of equal cases it takes the longest, such as a rolling restart up to its last broker.
  */
 export const findWorstCase = (cases: readonly FailureCase[]): FailureCase | undefined =>
-  cases.toSorted((a, b) => byHarm(a.outcome, b.outcome) || b.run.story.length - a.run.story.length)[0]
+  cases.toSorted((a, b) => byHarm(a.outcome, b.outcome) || b.run.timeline.length - a.run.timeline.length)[0]

@@ -44,6 +44,8 @@ export interface ClusterFailure {
    * configuration can help with.
    */
   readonly getsAdvice?: boolean
+  /** Whether a disk is lost. That may happen at any time, also while the followers lag. */
+  readonly losesDisk?: boolean | undefined
 }
 
 export const noFailure: ClusterFailure = { says: "nothing", cases: () => [[]], getsAdvice: true }
@@ -60,7 +62,7 @@ const emptyDisk = (server: LayoutServer): string => (server.isEphemeral ? " with
 export const returnOf = (server: LayoutServer): OutageEvent =>
   outageEvent("comeBack", `comes back${emptyDisk(server)}`)(server)
 
-const lateReturnOf = (server: LayoutServer): OutageEvent =>
+export const lateReturnOf = (server: LayoutServer): OutageEvent =>
   outageEvent("comeBackLate", `comes back${emptyDisk(server)}, and has not caught up yet`)(server)
 
 export const returnWithoutDisk = (server: LayoutServer): OutageEvent => ({
@@ -135,6 +137,7 @@ export const brokersWithoutClients = (count: number): ClusterFailure => ({
 export const failDisks = (count: number): ClusterFailure => ({
   says: formatCount(count, "disk"),
   getsAdvice: count === 1,
+  losesDisk: true,
   cases: (scope) =>
     chooseServers(scope, mainKindOf(scope.layout), count).flatMap((servers) => {
       const says = `${servers.map(nameOf).join(" and ")} ${servers.length === 1 ? "comes" : "come"} back with an empty disk`
@@ -184,6 +187,7 @@ export const combineFailures = (says: string, first: ClusterFailure, second: Clu
       return second.cases({ ...scope, down }).map((after) => [...before, ...after])
     }),
   named: [...(first.named ?? []), ...(second.named ?? [])],
+  losesDisk: first.losesDisk || second.losesDisk,
 })
 
 const downAfter = (down: readonly LayoutServer[], { does, servers }: OutageEvent): readonly LayoutServer[] =>

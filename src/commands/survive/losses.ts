@@ -25,7 +25,7 @@ export type LossKind = (typeof lossKinds)[number]
 export interface LossResult {
   readonly kind: LossKind
   /** A shortest counterexample. Null if no sequence of events loses a record of any topic. */
-  readonly story: readonly SurvivalEvent[] | null
+  readonly timeline: readonly SurvivalEvent[] | null
   /** Topics that can lose a record in this way. The counterexample uses the first of them. */
   readonly topics: readonly string[]
   /** The topics that were searched. */
@@ -61,12 +61,14 @@ export function searchLosses(
   for (const start of starts.toSorted((a, b) => rank(a) - rank(b)))
     searched.push({ ...start, ...search(start.run, (kind) => limitFor(start, kind)) })
   return lossKinds.map((kind) => {
-    const relevant = searched.map((one) => ({ ...one, story: one[kind], topics: topicsOf(one, kind) }))
+    const relevant = searched.map((one) => ({ ...one, timeline: one[kind], topics: topicsOf(one, kind) }))
     const losing = relevant
-      .filter(({ story, topics }) => story !== undefined && topics.length > 0)
-      .sort((a, b) => Number(b.isPresent) - Number(a.isPresent) || (a.story?.length ?? 0) - (b.story?.length ?? 0))
+      .filter(({ timeline, topics }) => timeline !== undefined && topics.length > 0)
+      .sort(
+        (a, b) => Number(b.isPresent) - Number(a.isPresent) || (a.timeline?.length ?? 0) - (b.timeline?.length ?? 0),
+      )
     const labels = (some: typeof relevant): readonly string[] => labelsOf(some.flatMap(({ topics }) => topics))
-    return { kind, story: losing[0]?.story ?? null, topics: labels(losing), covers: labels(relevant) }
+    return { kind, timeline: losing[0]?.timeline ?? null, topics: labels(losing), covers: labels(relevant) }
   })
 }
 
@@ -91,7 +93,7 @@ interface Start {
  * brokers. It also starts from every placement that the topics may get, because leaders move and replicas catch up.
  * Racks are removed, since no timeline has a rack failure.
  */
-function listStarts(given: ClusterLayout, kind: TopicClass): readonly Start[] {
+export function listStarts(given: ClusterLayout, kind: TopicClass): readonly Start[] {
   const now = { ...given, servers: given.servers.map(({ rack: _, ...server }) => server) }
   const healthy = { ...given, servers: now.servers.map(({ isDown: _, ...server }) => server) }
   const topics = kind.topics.filter((topic) => canExist(given, topic))
@@ -114,7 +116,24 @@ function listStarts(given: ClusterLayout, kind: TopicClass): readonly Start[] {
   ]
 }
 
-const write: OutageEvent = { does: "write", servers: [], says: "a record is written with acks=all and acknowledged" }
+/** The timeline up to the event that loses a record, if one does. */
+export function findLossTimeline(
+  start: PartitionRun,
+  outageEvents: readonly OutageEvent[],
+): readonly SurvivalEvent[] | undefined {
+  let run: PartitionRun | undefined = start
+  for (const outageEvent of outageEvents) {
+    run = run && applyOutageEvent(run, outageEvent)
+    if (run !== undefined && hasLost(run)) return run.timeline
+  }
+  return undefined
+}
+
+export const write: OutageEvent = {
+  does: "write",
+  servers: [],
+  says: "a record is written with acks=all and acknowledged",
+}
 
 /** All that can happen in a timeline. */
 export const listOutageEvents = ({ replicas }: PartitionRun): readonly OutageEvent[] => [
@@ -129,15 +148,8 @@ function search(start: PartitionRun, longest: (kind: LossKind) => number): Found
     withDisks: longest("failures"),
     withoutDisk: longest("lostDisk"),
   })
-  const lossBy = (kind: LossKind, ...some: readonly OutageEvent[]): readonly SurvivalEvent[] | undefined => {
-    if (longest(kind) === 0) return undefined
-    let run: PartitionRun | undefined = start
-    for (const outageEvent of some) {
-      run = run && applyOutageEvent(run, outageEvent)
-      if (run !== undefined && hasLost(run)) return run.story
-    }
-    return undefined
-  }
+  const lossBy = (kind: LossKind, ...some: readonly OutageEvent[]): readonly SurvivalEvent[] | undefined =>
+    longest(kind) === 0 ? undefined : findLossTimeline(start, some)
   const leader = replicas.slice(0, 1)
   return {
     failures: withDisks,

@@ -2,9 +2,11 @@
 
 import * as z from "zod"
 import type { ClusterOverrides } from "../../deployment/interpret/cluster-overrides.ts"
+import { checkBugId } from "../../deployment/known-bugs.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatPath } from "../../support/problem.ts"
 import { validateData } from "../../support/validate.ts"
+import { lossNames } from "./findings.ts"
 
 /** The cluster to check, and the failures it must survive. Without `files` and `texts`, the default cluster is used. */
 export interface SurviveOptions extends ClusterOverrides {
@@ -14,8 +16,12 @@ export interface SurviveOptions extends ClusterOverrides {
   readonly texts?: Readonly<Record<string, string>> | undefined
   /** The Compose profiles to enable. */
   readonly composeProfiles?: readonly string[] | undefined
-  /** The failures that must be survived: `any broker`, `a rack and a disk`. */
+  /** The failures that must be survived, in place of the default checks: `any broker`, `a rack and a disk`. */
   readonly require?: readonly string[] | undefined
+  /** The losses that do not fail the check, such as `{ minIsrOne: ["affected"] }`. */
+  readonly allowedLosses?: Readonly<Record<string, readonly "affected"[]>> | undefined
+  /** The ids of the known bugs that do not fail the check, or `release` for all bugs of the cluster's release. */
+  readonly knownBugs?: readonly string[] | "release" | undefined
   /** The longest event sequence to search for data loss; 5 by default. */
   readonly events?: number | undefined
 }
@@ -52,6 +58,7 @@ export const checkLiveOptions = (options: LiveOptions): void =>
 /** Rejects options that no caller can mean. Types do not reach JavaScript, or values from a file. */
 export function checkOptions(options: SurviveOptions, more: z.ZodRawShape = {}): void {
   const names = z.array(z.string())
+  const affected = z.array(z.literal("affected")).min(1)
   const schema = z.strictObject({
     ...Object.fromEntries(Object.entries(optionLimits).map(([name, limit]) => [name, z.int().min(1).max(limit)])),
     brokers: z.int().min(0).max(optionLimits.brokers),
@@ -62,12 +69,18 @@ export function checkOptions(options: SurviveOptions, more: z.ZodRawShape = {}):
     texts: z.record(z.string(), z.string()),
     composeProfiles: names,
     require: names,
+    allowedLosses: z.strictObject(Object.fromEntries(lossNames.map((name) => [name, affected]))).partial(),
+    knownBugs: z.union([z.literal("release"), names]),
     ...more,
   })
   const checked = validateData(schema.partial(), options)
   if (!checked.ok) {
     const lines = checked.problems.map(({ path, says }) => `survive: ${formatPath(path) || "options"}: ${says}`)
     throw new QuorateError("USAGE", lines.join("\n"))
+  }
+  for (const id of Array.isArray(options.knownBugs) ? options.knownBugs : []) {
+    const problem = checkBugId(id)
+    if (problem !== undefined) throw new QuorateError("USAGE", `survive: knownBugs: ${problem}`)
   }
   // An empty list is probably a pattern that matched nothing. The answer would be about another cluster.
   const { files, texts } = options

@@ -24,8 +24,11 @@ const rackCount = 3
 /** The lowest `min.insync.replicas` to suggest, because a single replica is never enough. */
 const safeMinIsr = 2
 
-/** The remedies for a cluster in which the topics with these labels fail. The costliest comes first. */
-export function proposeRemedies(harmed: ReadonlySet<string>): readonly Remedy[] {
+/**
+ * The remedies for a cluster in which the topics with these labels fail. The costliest comes first. A higher minimum
+ * helps only if a disk is lost.
+ */
+export function proposeRemedies(harmed: ReadonlySet<string>, losesDisk: boolean): readonly Remedy[] {
   const isHarmed = ({ name }: ClusterTopic): boolean => harmed.has(name ?? defaultTopics)
   const scopes = [undefined, "__consumer_offsets", "__transaction_state"].map((name) => ({
     suffix: name === undefined ? "" : ` for ${name}`,
@@ -46,6 +49,7 @@ export function proposeRemedies(harmed: ReadonlySet<string>): readonly Remedy[] 
         (layout) =>
           lowerMinIsr(layout, scope),
     ),
+    ...(losesDisk ? [raiseMinIsr] : []),
     (layout) => proposeStorageChanges(layout)[0],
     (layout) => proposeSyncChanges(layout)[0],
     (layout) =>
@@ -101,6 +105,11 @@ function lowerMinIsr(layout: ClusterLayout, { suffix, has }: TopicScope): Layout
     { minInsyncReplicas: safeMinIsr },
   )
 }
+
+const raiseMinIsr: Remedy = (layout) =>
+  changeTopics(layout, `min.insync.replicas=${safeMinIsr}`, (topic) => topic.minInsyncReplicas < safeMinIsr, {
+    minInsyncReplicas: safeMinIsr,
+  })
 
 function changeTopics(
   layout: ClusterLayout,

@@ -11,7 +11,7 @@ import { proposeRemedies, type Remedy } from "./remedies.ts"
 import { parseFailure } from "./required-failure.ts"
 import type { RequirementVerdict } from "./requirement.ts"
 import type { SurvivalQuery } from "./survival.ts"
-import { decideDefaultRequirement, isMetIn } from "./verdict.ts"
+import { isMetIn, listCheckedVerdicts } from "./verdict.ts"
 
 type Requirements = SurvivalQuery["requires"]
 
@@ -31,7 +31,7 @@ export function listFailedVerdicts(
   cluster: InterpretedCluster,
   verdicts: readonly RequirementVerdict[],
 ): readonly RequirementVerdict[] {
-  return (verdicts.length > 0 ? verdicts : [decideDefaultRequirement(cluster)]).filter(({ broken }) => broken !== null)
+  return listCheckedVerdicts(cluster, verdicts).filter(({ broken }) => broken !== null)
 }
 
 /** Repairs all failed verdicts, or else the first that can be repaired. Requirements that are met stay met. */
@@ -49,7 +49,8 @@ export function findRepair(
       requires,
       parseFailure(layout, requires),
     ])
-    const change = searchPlans(layout, proposeRemedies(harmed), sizes, requirements)
+    const losesDisk = requirements.some(([, failure]) => failure.losesDisk)
+    const change = searchPlans(layout, proposeRemedies(harmed, losesDisk), sizes, requirements)
     if (change !== undefined) return { ...change, meets: goal.map(({ requires }) => requires) }
   }
   return undefined

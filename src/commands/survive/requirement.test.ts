@@ -13,15 +13,15 @@ describe("the default cluster survives", () => {
   test.each(["any broker", "a ZooKeeper server", "a disk", "a rolling restart", "1 broker and 1 zookeeper server"])(
     "%s",
     (requires) => {
-      expect(judge(requires)).toMatchObject({ requires, isMet: true, broken: null, topics: [], story: null })
+      expect(judge(requires)).toMatchObject({ requires, isMet: true, broken: null, topics: [], timeline: null })
     },
   )
 })
 
-test("two brokers stop writes, and the story says how", () => {
-  const { isMet, broken, topics, story } = judge("2 brokers")
+test("two brokers stop writes, and the timeline says how", () => {
+  const { isMet, broken, topics, timeline } = judge("2 brokers")
   expect({ isMet, broken, topics }).toEqual({ isMet: false, broken: "writes", topics: [] })
-  expect(story).toMatchObject([
+  expect(timeline).toMatchObject([
     { event: "broker 1 fails", leader: 2, isr: [2, 3] },
     { event: "broker 2 fails", leader: 3, isr: [3] },
   ])

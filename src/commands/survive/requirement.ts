@@ -1,11 +1,18 @@
 // Checks one requirement on one exactly known Kafka cluster. `verdict.ts` adds what the input leaves open.
 
-import { type ClusterLayout, type ClusterTopic, canExist, internalTopicsOf } from "../../deployment/layout.ts"
+import {
+  type ClusterLayout,
+  type ClusterTopic,
+  canExist,
+  internalTopicsOf,
+  listCheckedTopics,
+} from "../../deployment/layout.ts"
 import { defaultTopics, labelsOf } from "../../deployment/topic-classes.ts"
 import { type FailureCase, findWorstCase, runFailureCases } from "./failure-cases.ts"
 import { type ClusterFailure, noFailure } from "./failures.ts"
 import { type GroupedPartition, groupPartitions, type PartitionGroup } from "./placements.ts"
 import type { SurvivalEvent } from "./runs/timeline-event.ts"
+import { findWeakLosses, type WeakLoss } from "./weak-losses.ts"
 
 /** From the worst to the mildest. */
 const violationKinds = ["records", "writes", "groups", "transactions"] as const
@@ -26,7 +33,7 @@ export interface RequirementVerdict {
   /** The topics affected by the worst violation. Empty if it only affects new topics with the broker defaults. */
   readonly topics: readonly string[]
   /** A counterexample for the worst violation. */
-  readonly story: readonly SurvivalEvent[] | null
+  readonly timeline: readonly SurvivalEvent[] | null
   /** All violations, worst first. */
   readonly breaches: readonly RequirementViolation[]
   /** The topics that were checked. */
@@ -47,7 +54,7 @@ export interface RequirementViolation {
 /** Runs every case of the required failure on each group of partitions, and collects what stops or is lost. */
 export function checkRequirement(layout: ClusterLayout, requires: string, failure: ClusterFailure): RequirementVerdict {
   const needs = { writes: layout.topics, ...internalTopicsOf(layout) }
-  const all = [...new Set(Object.values(needs).flat())]
+  const all = listCheckedTopics(layout)
   const groups = groupPartitions(layout, all, failure.named).map((one) => ({
     ...one,
     ways: runFailureCases(layout, one.example, failure),
@@ -61,17 +68,24 @@ export function checkRequirement(layout: ClusterLayout, requires: string, failur
       .map((group) => ({ ...group, members: group.members.filter(({ topic }) => topics.has(topic)) }))
       .filter(({ members }) => members.length > 0)
     const missing = what === "records" ? [] : [...topics].filter((topic) => !canExist(layout, topic))
-    if (harmed.length + missing.length === 0) return []
+    // The cases begin with the present ISR. A disk can also be lost while the leader has the only copy.
+    const alone = what === "records" && failure.losesDisk ? findWeakLosses(layout).filter(isOfMinimum) : []
+    const labels = new Set(alone.flatMap((loss) => loss.topics))
+    const exposed = all.filter(({ name }) => labels.has(name ?? defaultTopics))
+    if (harmed.length + missing.length + exposed.length === 0) return []
     // A group that is harmed before anything fails is listed apart, and gives no counterexample.
     const isOld = ({ example }: PartitionGroup): boolean => runFailureCases(layout, example, noFailure).some(isBroken)
     const newlyHarmed = harmed.filter((one) => !isOld(one))
-    const story = findWorstCase(newlyHarmed.flatMap(({ ways }) => ways.filter(isBroken)))?.run.story ?? []
+    const timeline =
+      findWorstCase(newlyHarmed.flatMap(({ ways }) => ways.filter(isBroken)))?.run.timeline ?? alone[0]?.timeline ?? []
     const old = harmed.filter(isOld)
     const before = {
       brokenAlready: listAffected(layout, [old], []).partitions.length,
-      isBrokenAlready: newlyHarmed.length === 0,
+      isBrokenAlready: newlyHarmed.length + exposed.length === 0,
     }
-    return [{ broken: { what, ...listAffected(layout, [newlyHarmed, old], missing), ...before }, story }]
+    return [
+      { broken: { what, ...listAffected(layout, [newlyHarmed, old], [...missing, ...exposed]), ...before }, timeline },
+    ]
   })
   const [worst] = found
   return {
@@ -80,17 +94,19 @@ export function checkRequirement(layout: ClusterLayout, requires: string, failur
     doubts: [],
     broken: worst?.broken.what ?? null,
     topics: worst?.broken.topics.filter((name) => name !== defaultTopics) ?? [],
-    story: worst?.story ?? null,
+    timeline: worst?.timeline ?? null,
     breaches: found.map(({ broken }) => broken),
     covers: labelsOf(all),
   }
 }
 
+const isOfMinimum = ({ name }: WeakLoss): boolean => name === "minIsrOne"
+
 /** The partitions of each list of groups come in the order of the input. */
 function listAffected(
   { topics }: ClusterLayout,
   harmed: readonly (readonly PartitionGroup[])[],
-  missing: readonly ClusterTopic[],
+  whole: readonly ClusterTopic[],
 ): Pick<RequirementViolation, "topics" | "partitions"> {
   const places = new Map(topics.map((topic, place) => [topic, place]))
   const placeOf = ({ topic }: GroupedPartition): number => places.get(topic) ?? topics.length
@@ -100,7 +116,7 @@ function listAffected(
       .sort((a, b) => placeOf(a) - placeOf(b) || (a.partition?.index ?? 0) - (b.partition?.index ?? 0)),
   )
   return {
-    topics: labelsOf([...members.map(({ topic }) => topic), ...missing]),
+    topics: labelsOf([...members.map(({ topic }) => topic), ...whole]),
     partitions: members.flatMap(({ topic, partition }) => (partition ? [`${topic.name}-${partition.index}`] : [])),
   }
 }

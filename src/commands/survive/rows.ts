@@ -44,7 +44,7 @@ export interface FailureRow {
   readonly fails: string
   readonly outcome: FailureOutcome
   /** A timeline of the worst case. */
-  readonly story: readonly SurvivalEvent[]
+  readonly timeline: readonly SurvivalEvent[]
 }
 
 /** What an operator asks first: brokers, a rack, the servers that keep the metadata, and a rolling restart. */
@@ -124,7 +124,7 @@ export function computeRow(
       groups: takesWrites(layout.offsets),
       transactions,
     },
-    story: findWorstCase(ways)?.run.story ?? [],
+    timeline: findWorstCase(ways)?.run.timeline ?? [],
   }
 }
 

@@ -10,7 +10,7 @@ test.each([
   { kafka: "3.9", minInsyncReplicas: 2 },
   { kafka: "3.9", controllers: 3, minInsyncReplicas: 1, uncleanElection: true },
   { controllers: 3, minInsyncReplicas: 2 },
-])("the shortcuts of the search lose no story: %j", (given) => {
+])("the shortcuts of the search lose no timeline: %j", (given) => {
   const { layout } = interpretOne([described("orders", "", "1,2,3", "1,2,3/1,2", "1,2,3/1")], given)
   for (const { example } of groupPartitions(layout, layout.topics)) {
     const run = startCurrentRun(layout, example)

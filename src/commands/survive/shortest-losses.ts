@@ -70,7 +70,7 @@ export function findShortestLosses(
           hasLostDisk: kind === "withoutDisk",
         }
         if (!hasLost(run)) return left > 0 && isNew(known, computeStateKey(reached, isSymmetric)) ? reached : []
-        if (length <= limits[kind]) found = { ...found, [kind]: run.story }
+        if (length <= limits[kind]) found = { ...found, [kind]: run.timeline }
         limits[kind] = 0
         return []
       }),

@@ -16,7 +16,7 @@ const outcomeIn = (rows: readonly FailureRow[], fails: string) =>
 function eventsFor(given: ClusterOverrides, wanted: LossKind, events: number) {
   const { layout, kind } = interpretOne([], given)
   const loss = searchLosses(layout, [kind], events).find((one) => one.kind === wanted)
-  return loss?.story?.map(({ event }) => event)
+  return loss?.timeline?.map(({ event }) => event)
 }
 
 describe.each([
@@ -32,9 +32,9 @@ describe.each([
   })
 
   test("a broker that no client reaches keeps its partitions, so they take no writes until it is reachable", () => {
-    const { outcome, story } = rowsFor(cluster).find(({ fails }) => fails === "1 broker cut off from clients") ?? {}
+    const { outcome, timeline } = rowsFor(cluster).find(({ fails }) => fails === "1 broker cut off from clients") ?? {}
     expect(outcome).toMatchObject({ writes: false, reads: false, newTopics: true, keepsRecords: true })
-    expect(story).toMatchObject([{ event: "no client reaches broker 1", leader: 1, isr: [1, 2, 3] }])
+    expect(timeline).toMatchObject([{ event: "no client reaches broker 1", leader: 1, isr: [1, 2, 3] }])
   })
 
   test("two copies that are both needed: one broker that is gone for good stops writes", () => {

@@ -4,7 +4,7 @@ import type { ClusterSummary } from "../../deployment/cluster.ts"
 import type { InterpretedCluster } from "../../deployment/interpret/interpret.ts"
 import { findReleaseBugs, type ReleaseBugs } from "../../deployment/known-bugs.ts"
 import type { ClusterLayout, DowntimeLimit } from "../../deployment/layout.ts"
-import { configErrorsOf, internalTopicsOf, summarizeCluster } from "../../deployment/layout.ts"
+import { configErrorsOf, listCheckedTopics, summarizeCluster } from "../../deployment/layout.ts"
 import { classifyTopics, labelsOf, namesOf, type TopicClass } from "../../deployment/topic-classes.ts"
 import { adviseRepair, findAdvice, type SurvivalAdvice } from "./advice.ts"
 import { findTopicsAtRisk, type TopicAtRisk } from "./at-risk.ts"
@@ -15,6 +15,7 @@ import { findRepair, listFailedVerdicts } from "./repair.ts"
 import type { RequirementVerdict } from "./requirement.ts"
 import { computeRow, computeRows, type FailureRow } from "./rows.ts"
 import { decideRequirement } from "./verdict.ts"
+import { findWeakLosses } from "./weak-losses.ts"
 
 /** Topics with a configuration other than the most common one, and their results. */
 export interface OtherTopics {
@@ -62,17 +63,17 @@ export interface SurvivalQuery {
 /** Runs the model of a cluster through failures, and looks for the shortest timelines that lose a record. */
 export function analyzeCluster(cluster: InterpretedCluster, { events, requires }: SurvivalQuery): Survival {
   const { layout } = cluster
-  const internal = Object.values(internalTopicsOf(layout))
-    .flat()
-    .filter((topic) => !layout.topics.includes(topic))
-  const all = [...layout.topics, ...internal]
+  const all = listCheckedTopics(layout)
+  const internal = all.slice(layout.topics.length)
   const kinds = classifyTopics(layout.topics)
   const [main, ...others] = kinds as [TopicClass, ...TopicClass[]]
   const rows = computeRows(layout, main)
   const differing = classifyTopics(internal).filter(
     ({ settings }) => JSON.stringify(settings) !== JSON.stringify(main.settings),
   )
-  const losses = searchLosses(layout, [...kinds, ...classifyTopics(internal)], events)
+  const losses = searchLosses(layout, [...kinds, ...classifyTopics(internal)], events).map((loss) =>
+    withWeakLosses(loss, layout),
+  )
   const requirements = requires.map(([text, failure]) => decideRequirement(cluster, text, failure))
   const advise = (): SurvivalAdvice | null => {
     const weakest = findWeakest(layout, kinds, losses) ?? main
@@ -104,6 +105,13 @@ export function analyzeCluster(cluster: InterpretedCluster, { events, requires }
     advice: configErrorsOf(layout).length > 0 ? null : advise(),
     releaseDefects: findReleaseBugs(cluster),
   }
+}
+
+/** A weak setting can need more events than the search tries. */
+function withWeakLosses(loss: LossResult, layout: ClusterLayout): LossResult {
+  const weak = findWeakLosses(layout).filter(({ kind }) => kind === loss.kind)
+  const topics = [...new Set([loss, ...weak].flatMap((one) => one.topics))]
+  return { ...loss, topics, timeline: loss.timeline ?? weak[0]?.timeline ?? null }
 }
 
 /** The first kind of topic that can lose a record without a failed disk, or else the first that one broker can stop. */

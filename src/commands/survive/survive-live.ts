@@ -7,7 +7,7 @@ import { analyzeInputs, buildReport, type ClusterAnalysis, type SurviveReport } 
  *
  * @example
  * const report = await surviveLive("kafka://localhost:9092", { require: ["broker 3"] })
- * const isSafeToStop = report.requirements.every(({ isMet }) => isMet)
+ * const isSafeToStop = report.verdict === "passed"
  */
 export async function surviveLive(url: string, options: LiveOptions = {}): Promise<SurviveReport> {
   return buildReport(await analyzeLive(url, options))

@@ -5,9 +5,12 @@ import type { ClusterInput } from "../../deployment/files/setting.ts"
 import { type InputSummary, type InterpretedCluster, interpretInputs } from "../../deployment/interpret/interpret.ts"
 import { isEnsemble } from "../../deployment/layout.ts"
 import { withPrintableErrors } from "../../deployment/read-clusters.ts"
+import { decide } from "../../report/decide.ts"
+import type { Report } from "../../report/report.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
 import { analyzeEnsemble } from "./ensemble/survival.ts"
+import { judgeCluster, type SurviveFinding } from "./findings.ts"
 import { checkOptions, type SurviveOptions } from "./options.ts"
 import { NotInClusterError, parseFailure } from "./required-failure.ts"
 import { analyzeCluster, type Survival, type SurvivalQuery } from "./survival.ts"
@@ -20,7 +23,7 @@ type Plain<T> = T extends readonly (infer Item)[]
     : T
 
 /** What one cluster survives. */
-export interface ClusterReport extends Plain<Survival> {
+export interface ClusterReport extends Plain<Survival>, Report<Plain<SurviveFinding>> {
   /** The cluster's name in the input. It may be empty. */
   readonly name: string
   /** Which settings were read, assumed or ignored. */
@@ -28,8 +31,8 @@ export interface ClusterReport extends Plain<Survival> {
 }
 
 /**
- * The report for the first cluster in the input, with the rest in `otherClusters`. `quorate survive --json` prints
- * this.
+ * The report for the first cluster in the input, with the rest in `otherClusters`. Its verdict, findings, doubts and
+ * notes are those of all clusters. `quorate survive --json` prints this.
  */
 export interface SurviveReport extends ClusterReport {
   readonly otherClusters: readonly ClusterReport[]
@@ -40,8 +43,7 @@ export interface SurviveReport extends ClusterReport {
  * invalid input.
  *
  * @example
- * const report = survive({ files: ["docker-compose.yml"], require: ["any broker"] })
- * const survives = report.requirements.every(({ isMet }) => isMet)
+ * const { verdict, violations } = survive({ files: ["docker-compose.yml"] })
  */
 export function survive(options: SurviveOptions = {}): SurviveReport {
   return withPrintableErrors(() => {
@@ -53,6 +55,7 @@ export function survive(options: SurviveOptions = {}): SurviveReport {
 /** A cluster, and what it survives. */
 export interface ClusterAnalysis extends InterpretedCluster {
   readonly survival: Survival
+  readonly report: Report<SurviveFinding>
   /** `Cluster east (1 of 2)`. It is empty if the input has only one. */
   readonly title: string
   /** The paths of the input, if they alone describe the cluster. */
@@ -61,9 +64,10 @@ export interface ClusterAnalysis extends InterpretedCluster {
 
 /** A result for each cluster of the input. There is at least one. */
 export function analyzeInputs(
-  { files = [], texts = {}, composeProfiles = [], require: required = [], events = 5, ...given }: SurviveOptions,
+  { allowedLosses = {}, knownBugs = [], ...options }: SurviveOptions,
   live: readonly ClusterInput[] = [],
 ): readonly ClusterAnalysis[] {
+  const { files = [], texts = {}, composeProfiles = [], require: required = [], events = 5, ...given } = options
   if (given.zookeeper !== undefined && given.controllers !== undefined)
     throw new QuorateError(
       "USAGE",
@@ -77,7 +81,9 @@ export function analyzeInputs(
     .map(({ cluster, requires }, index): ClusterAnalysis => {
       const title = clusters.length === 1 ? "" : `Cluster ${cluster.name} (${index + 1} of ${clusters.length})`
       const survival = (isEnsemble(cluster.layout) ? analyzeEnsemble : analyzeCluster)(cluster, { events, requires })
-      return { ...cluster, title, survival, files: isInFiles ? files : undefined }
+      const bugs = knownBugs === "release" ? survival.releaseDefects?.defects.map(({ id }) => id) : knownBugs
+      const report = judgeCluster(cluster, survival, { losses: Object.keys(allowedLosses), bugs })
+      return { ...cluster, title, survival, report, files: isInFiles ? files : undefined }
     })
 }
 
@@ -96,8 +102,32 @@ const parseRequirements = (
     }
   })
 
+/** The one verdict on all clusters of the input, which is that of the worst. */
+export function combineReports(all: readonly ClusterAnalysis[]): Report<SurviveFinding> {
+  const reports = all.map(({ report }) => report)
+  const named = ({ name }: ClusterAnalysis, text: string): string => (all.length > 1 ? `${name}: ${text}` : text)
+  const { verdict, build } = decide({
+    faults: "given",
+    findings: reports.flatMap(({ violations }) => violations),
+    doubts: reports.flatMap(({ doubts }) => doubts),
+  })
+  return {
+    verdict,
+    violations: reports.flatMap(({ violations }) => violations),
+    tolerated: reports.flatMap(({ tolerated }) => tolerated),
+    doubts: all.flatMap((one) => one.report.doubts.map((doubt) => ({ ...doubt, says: named(one, doubt.says) }))),
+    notes: all.flatMap((one) => one.report.notes.map((note) => named(one, note))),
+    build,
+  }
+}
+
 /** The results as plain data, without the functions that draw a timeline and keep its states in memory. */
 export function buildReport(all: readonly ClusterAnalysis[]): SurviveReport {
-  const [first, ...otherClusters] = all.map(({ name, survival, reading }) => ({ name, ...survival, settings: reading }))
-  return JSON.parse(JSON.stringify({ ...first, otherClusters }))
+  const [first, ...otherClusters] = all.map(({ name, survival, report, reading }) => ({
+    ...report,
+    name,
+    ...survival,
+    settings: reading,
+  }))
+  return JSON.parse(JSON.stringify({ ...first, ...combineReports(all), otherClusters }))
 }

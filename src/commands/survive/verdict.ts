@@ -20,7 +20,8 @@ export function decideRequirement(
   failure: ClusterFailure,
 ): RequirementVerdict {
   const usual = checkLayout(layout, requires, failure)
-  const towards = usual.isMet ? "worst" : "best"
+  const [ofOutages, ofLosses] = usual.isMet ? (["worst", "weakest"] as const) : (["best", "safest"] as const)
+  const extremes = failure.losesDisk ? [ofOutages, ofLosses] : [ofOutages]
   const known = new Map<string, boolean>()
   // Whether these gaps can change the verdict. The gap `anything` always can. An `unseen` part of the cluster, or
   // servers that may not form one quorum (`unity of voters`), always prevent a ✓. Otherwise the requirement is checked
@@ -30,8 +31,10 @@ export function decideRequirement(
       if (gaps.includes("anything") || (usual.isMet && gaps.some(preventsPass))) return true
       const relevant = gaps.filter((gap) => gap !== "unseen").map((gap) => (gap === "unity of voters" ? "voters" : gap))
       if (relevant.length === 0) return false
-      const other = extremeCase({ towards, gaps: relevant, rack: failure.named?.[0]?.rack })
-      return isMetIn(other, requires, failure) !== usual.isMet
+      return extremes.some((towards) => {
+        const other = extremeCase({ towards, gaps: relevant, rack: failure.named?.[0]?.rack })
+        return isMetIn(other, requires, failure) !== usual.isMet
+      })
     })
   const all = [...new Set(doubts.map(({ gap }) => gap))]
   // The reach of the voters is also tried alone, because assuming another number of voters would hide that gap.
@@ -39,15 +42,23 @@ export function decideRequirement(
   // A gap is named if it changes the verdict alone, or if the others do not change it without that gap.
   const decisive = doubts.filter(({ gap }) => changes([gap]) || !changes(all.filter((other) => other !== gap)))
   const named = (decisive.length > 0 ? decisive : doubts).map(({ says }) => says)
-  return { ...usual, isMet: false, doubts: named, broken: null, topics: [], story: null, breaches: [] }
+  return { ...usual, isMet: false, doubts: named, broken: null, topics: [], timeline: null, breaches: [] }
 }
 
 const preventsPass = (gap: InputGap): boolean => gap === "unseen" || gap === "unity of voters"
 
-/** The verdict that a report shows if nothing is required. */
-export function decideDefaultRequirement(cluster: InterpretedCluster): RequirementVerdict {
+const defaults = new WeakMap<ClusterLayout, RequirementVerdict>()
+
+/** The verdicts on what the user requires, or else that on any one server. */
+export function listCheckedVerdicts(
+  cluster: InterpretedCluster,
+  required: readonly RequirementVerdict[],
+): readonly RequirementVerdict[] {
+  if (required.length > 0) return required
   const kind = mainKindOf(cluster.layout)
-  return decideRequirement(cluster, `any ${kindNames[kind]}`, failAny(kind, 1))
+  return [
+    cached(defaults, cluster.layout, () => decideRequirement(cluster, `any ${kindNames[kind]}`, failAny(kind, 1))),
+  ]
 }
 
 const checkLayout = (layout: ClusterLayout, requires: string, failure: ClusterFailure): RequirementVerdict =>

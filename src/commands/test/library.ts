@@ -1,3 +1,4 @@
+import { assertPass } from "../../report/assert.ts"
 import { formatReport } from "./messages/report-lines.ts"
 import { plainStyle } from "./messages/style.ts"
 import type { TestOptions } from "./options.ts"
@@ -10,7 +11,7 @@ import type { TestReport } from "./report.ts"
  *
  * @example
  * const report = await testServer("kafka://localhost:9092", { features: ["transactions"] })
- * console.log(report.verdict, report.divergences.map(({ id }) => id))
+ * console.log(report.verdict, report.violations.map(({ id }) => id))
  */
 export async function testServer(url: string, options: TestOptions = {}): Promise<TestReport> {
   // A program that tests no server does not load the wire layer.
@@ -26,7 +27,7 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
  * await assertServer("kafka://localhost:9092", { known: ["aborted-records-stay-hidden"] })
  */
 export async function assertServer(url: string, options: TestOptions = {}): Promise<TestReport> {
-  const report = await testServer(url, options)
-  if (report.verdict === "passed") return report
-  throw new Error(formatReport({ ...options, report }, plainStyle).join("\n"))
+  return assertPass(await testServer(url, options), (report) =>
+    formatReport({ ...options, report }, plainStyle).join("\n"),
+  )
 }

@@ -2,6 +2,7 @@
 
 import type { CommandCall } from "../../oracle/strict/core/feature.ts"
 import type { StrictRule } from "../../oracle/strict/core/rule.ts"
+import type { Finding, Report } from "../../report/report.ts"
 
 /** A rule, and how many responses were compared with it and violated it. Shrinking does not count. */
 export interface RuleResult extends StrictRule {
@@ -45,33 +46,33 @@ export interface Divergence {
   readonly isKnown: boolean
 }
 
+/** A divergence in a report. Its `property` is the name of its rule. */
+export interface TestFinding extends Divergence, Finding {}
+
 export interface VersionUse {
   readonly api: string
   readonly offered: readonly [first: number, last: number]
   readonly used: readonly number[]
 }
 
-export interface TestReport {
+/**
+ * The `violations` are the new divergences from guarantees. Known divergences and those from conventions are `tolerated`.
+ * The verdict is `unreached` if a feature that the server offers was not checked.
+ */
+export interface TestReport extends Report<TestFinding> {
   readonly system: "kafka" | "zookeeper"
   readonly url: string
   /** Describes the server, such as "3 brokers". */
   readonly server: string
-  /**
-   * `violated`: a guarantee is violated, and not known. `undecided`: the test was stopped, or its history could not be
-   * checked. `unreached`: a feature that the server offers was not checked.
-   */
-  readonly verdict: "passed" | "violated" | "undecided" | "unreached"
   readonly stoppedBy?: "budget" | "interrupt" | "server"
   readonly seed: number
   readonly runs: number
   readonly requests: number
   readonly seconds: number
   readonly features: readonly FeatureResult[]
-  readonly divergences: readonly Divergence[]
   readonly versions: readonly VersionUse[]
   /** The ids under `known` or `replay` that were not seen. */
   readonly notSeen: readonly string[]
   /** Topics, groups and nodes of the test that could not be removed. */
   readonly leftovers: readonly string[]
-  readonly notes: readonly string[]
 }

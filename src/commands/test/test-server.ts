@@ -8,14 +8,15 @@ import { readAccess } from "../../wire/client-properties/read-access.ts"
 import type { Address } from "../../wire/dial.ts"
 import { parseUrl } from "../../wire/url.ts"
 import { type LiveSystem, listStrictRows, models, properties } from "./catalog.ts"
-import { ConcurrentTest, type PhaseResults } from "./concurrent/index.ts"
+import { type AttemptOutput, ConcurrentTest } from "./concurrent/index.ts"
 import { concurrency } from "./concurrent/properties.ts"
 import { connectToKafka } from "./kafka/cluster.ts"
 import { defaults, ownPrefix, type TestOptions, type TestProgress } from "./options.ts"
 import type { TestReport } from "./report.ts"
 import { TestCampaign } from "./run/campaign.ts"
-import { createResults, decideVerdict, listNotes } from "./run/results.ts"
+import { createResults, listNotes } from "./run/results.ts"
 import type { TestConnectOptions, TestedServer } from "./server.ts"
+import { decideTest, type PhaseResults } from "./verdict.ts"
 import { connectToZooKeeper } from "./zookeeper/ensemble.ts"
 
 type Connect = (
@@ -27,7 +28,7 @@ type Connect = (
 const connectTo: Readonly<Record<LiveSystem, Connect>> = { kafka: connectToKafka, zookeeper: connectToZooKeeper }
 
 /** Sends random requests to a live server, compares each response with a strict model, and shrinks each divergence. */
-export async function testServer(url: string, options: TestOptions = {}): Promise<TestReport> {
+export async function testServer(url: string, options: TestOptions = {}, attempt?: AttemptOutput): Promise<TestReport> {
   const start = performance.now()
   const { system, addresses, chroot = "" } = parseUrl(url)
   const model = models[system]
@@ -90,31 +91,28 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
     leftovers = await server.close()
     clearInterval(ticker)
   }
-  concurrent.end(leftovers)
+  concurrent.end(leftovers, attempt)
 
+  const { divergences, ...phases } = results
+  const blocked = [...campaign.blocked].map((id) => ({ kind: "blocked", says: `the case ${id} did not run in full` }))
   return {
+    ...decideTest(results, replay === undefined ? wanted : [], {
+      doubts: [...blocked, ...concurrent.doubts],
+      notes: [...notes, ...(server.notes?.() ?? []), ...listNotes(campaign, replay !== undefined), ...concurrent.notes],
+    }),
     system,
     url,
     server: server.about,
-    verdict: decideVerdict(
-      results,
-      replay === undefined ? wanted : [],
-      concurrent.isUndecided || campaign.blocked.size > 0,
-    ),
     seed,
     runs: tally.runs,
     requests: tally.requests + concurrent.requests,
     seconds: seconds(),
-    ...results,
+    ...phases,
     versions: server.versions(),
     notSeen: (replay?.map(({ id }) => id) ?? known).filter(
-      (id) =>
-        !campaign.skipped.includes(id) &&
-        !campaign.blocked.has(id) &&
-        !results.divergences.some((one) => one.id === id),
+      (id) => !campaign.skipped.includes(id) && !campaign.blocked.has(id) && !divergences.some((one) => one.id === id),
     ),
     leftovers,
-    notes: [...notes, ...(server.notes?.() ?? []), ...listNotes(campaign, replay !== undefined), ...concurrent.notes],
   }
 }
 

@@ -1,3 +1,4 @@
+import { formatName } from "../../formats/stored/formats.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import { generateKafkaVectors } from "./kafka.ts"
@@ -20,6 +21,6 @@ export function* generateVectors(system: string, options: VectorOptions): Iterab
   const make = Object.hasOwn(generators, system) ? generators[system] : undefined
   if (make === undefined)
     throw new QuorateError("USAGE", `expected a system, found ${system}${formatSuggestion(system, vectorSystems)}`)
-  yield { format: "quorate-vectors/1", system, seed: options.seed }
+  yield { format: formatName("vectors"), system, seed: options.seed }
   yield* make(options)
 }

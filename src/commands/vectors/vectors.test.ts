@@ -1,5 +1,6 @@
 import { expect, test } from "vitest"
-import { historyOf, judgeHistory } from "../../index.ts"
+import { historyOf } from "../../index.ts"
+import { checkResponses } from "../../oracle/history/judge-history.ts"
 import { generateVectors, vectorSystems } from "./index.ts"
 import type { RequestVector, TestVector, VectorResponse } from "./vector.ts"
 
@@ -26,15 +27,15 @@ function historyFrom(
 }
 
 const seeds = [1, 2, 3, 4, 5]
-const verdict = (events: readonly Event[]) => judgeHistory(historyOf(events)).verdict
+const verdict = (events: readonly Event[]) => checkResponses(historyOf(events)).verdict
 const first = ({ allowed }: RequestVector): VectorResponse => allowed[0] as VectorResponse
 const last = ({ allowed }: RequestVector): VectorResponse => allowed.at(-1) as VectorResponse
 
 test.each(vectorSystems)("%s: the judge of histories allows the answers that the vectors allow", (system) => {
   for (const seed of seeds) {
-    expect(verdict(historyFrom(system, seed, last))).toBe("allowed")
+    expect(verdict(historyFrom(system, seed, last))).toBe("passed")
     // An old answer after a newer one is right only if the session has not seen the newer state.
-    if (system === "kafka") expect(verdict(historyFrom(system, seed, first))).toBe("allowed")
+    if (system === "kafka") expect(verdict(historyFrom(system, seed, first))).toBe("passed")
   }
 })
 

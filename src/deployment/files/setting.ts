@@ -107,6 +107,9 @@ export interface ConfiguredTopic extends InputLocation {
   readonly name: string
   /** The name of its cluster, if the file says so. */
   readonly cluster?: string
+  /** For a topic of a setup container: the host of the server that it asks, or "" if the command has none. */
+  readonly createdThrough?: string
+  readonly partitionCount?: number
   readonly replicationFactor?: InputSetting
   readonly minInsyncReplicas?: InputSetting
   readonly uncleanElection?: InputSetting
@@ -151,6 +154,8 @@ export type InputGap =
   | "topic settings"
   /** Whether a new topic gets the replication factor of the brokers, or that of the controllers. */
   | "topic creation"
+  /** Whether one replica can acknowledge a record. It decides no outage, because the table has the highest minimum. */
+  | "lowest minimum"
   | "brokers"
   | "voters"
   /** Whether all servers and brokers use one quorum. It prevents a ✓, and leaves the number of voters open. */

@@ -1,7 +1,9 @@
 // With KRaft, some topic defaults come from the controller and not from the brokers. This file handles clusters whose
 // separate controllers have other values than their brokers.
 
+import { toRelease } from "../../driver/release-facts.ts"
 import { compareVersions } from "../../formats/spec/versions.ts"
+import { kafkaDefaults } from "../../model/broker/known-settings/defaults.ts"
 import { type BrokerDefault, defaultMinIsr, defaultReplication } from "./defaults.ts"
 import type { Interpretation } from "./interpretation.ts"
 import type { KafkaNode } from "./nodes.ts"
@@ -11,12 +13,19 @@ import { rolesOf, settingOf } from "./values.ts"
 const listSeparateControllers = (nodes: readonly KafkaNode[]): readonly KafkaNode[] =>
   nodes.filter((node) => !node.isBroker && rolesOf(node).isController)
 
-/** A setting of the brokers, and the value of a separate controller that differs. Both settings have the default 1. */
-function findDisagreement(nodes: readonly KafkaNode[], { name, read }: BrokerDefault<number>) {
+/** No release with controllers has other defaults for these settings. */
+const { "default.replication.factor": usualReplicas, "min.insync.replicas": usualMinIsr } = kafkaDefaults(
+  toRelease(undefined),
+)
+
+/** A setting of the brokers, and the value of a separate controller that differs. */
+function findDisagreement(nodes: readonly KafkaNode[], { name, read }: BrokerDefault<number>, standard: number) {
   const setting = nodes.flatMap((node) => (node.isBroker && settingOf(node, name)) || []).find((one) => !one.suppliedBy)
   if (setting === undefined) return undefined
   const controllers = listSeparateControllers(nodes)
-  const values = controllers.map((node) => settingOf(node, name)).map((own) => (own === undefined ? 1 : read(own)))
+  const values = controllers
+    .map((node) => settingOf(node, name))
+    .map((own) => (own === undefined ? standard : read(own)))
   const value = values.find((one) => one !== read(setting))
   return value === undefined ? undefined : { setting, value, controllers }
 }
@@ -29,7 +38,7 @@ export function pickControllerReplication(
   nodes: readonly KafkaNode[],
   interpretation: Interpretation,
 ): number | undefined {
-  const found = findDisagreement(nodes, defaultReplication)
+  const found = findDisagreement(nodes, defaultReplication, usualReplicas)
   if (found === undefined) return undefined
   const says = `default.replication.factor is ${found.value} on the controllers. That applies if kafka-topics --create sets no replication factor; --replication ${found.value} gives the table for it. Give the controllers the brokers' value`
   interpretation.note(found.setting, says, "topic creation")
@@ -52,7 +61,7 @@ export function noteUnusedReplication(
   if (nodes.some((node) => node.isBroker && settingOf(node, name) !== undefined)) return
   const setting = listSeparateControllers(nodes)
     .flatMap((node) => settingOf(node, name) ?? [])
-    .find((one) => read(one) !== 1)
+    .find((one) => read(one) !== usualReplicas)
   if (setting === undefined) return
   const value = read(setting)
   const isOlder = release !== undefined && compareVersions(release, controllerDefaultSince) < 0
@@ -77,7 +86,7 @@ export function findMinIsrSources(
   interpretation: Interpretation,
 ): readonly KafkaNode[] {
   const brokers = nodes.filter(({ isBroker }) => isBroker)
-  const found = findDisagreement(nodes, defaultMinIsr)
+  const found = findDisagreement(nodes, defaultMinIsr, usualMinIsr)
   const isShown = [...defaults, ...observed.flatMap(({ settings = [] }) => settings)].some(
     (one) => one === found?.setting,
   )

@@ -1,10 +1,17 @@
 // Resolves the broker settings that topics inherit, such as `min.insync.replicas`, where brokers disagree or the input
 // does not show the value.
 
+import { type ClusterRelease, findKafkaVersion } from "../../driver/release.ts"
+import { toRelease } from "../../driver/release-facts.ts"
+import { type KafkaDefaults, kafkaDefaults } from "../../model/broker/known-settings/defaults.ts"
 import type { InputGap, InputSetting } from "../files/setting.ts"
-import type { Interpretation } from "./interpretation.ts"
+import type { Extremes, Interpretation } from "./interpretation.ts"
 import type { ClusterParts } from "./parts.ts"
 import { type HasSettings, parseBoolean, parseCount, settingOf } from "./values.ts"
+
+/** What a cluster has where its files set nothing. */
+export const defaultsOfRelease = (cluster: ClusterRelease): KafkaDefaults =>
+  kafkaDefaults(toRelease(findKafkaVersion(cluster)))
 
 /** A setting of the brokers that topics inherit. */
 export interface BrokerDefault<T> {
@@ -12,12 +19,14 @@ export interface BrokerDefault<T> {
   readonly read: (setting: InputSetting) => T
   /** If brokers differ, the table is for the value that stops or loses most. */
   readonly isWorse: (value: T, other: T) => boolean
-  /** The values that stop least and most, in a cluster of so many brokers. */
-  readonly range?: (brokers: number) => { readonly best: T; readonly worst: T }
+  /** Its extreme values in a cluster of so many brokers. */
+  readonly range: (brokers: number) => Extremes<T>
 }
 
 /** Stands for a minimum that is as high as the replication factor of its topic. */
 export const allReplicas = Number.POSITIVE_INFINITY
+
+export const minIsrRange = { best: 1, worst: allReplicas, safest: 2, weakest: 1 } as const
 
 const defineReplication = (name: InputGap): BrokerDefault<number> => ({
   name,
@@ -29,7 +38,7 @@ const defineMinIsr = (name: InputGap): BrokerDefault<number> => ({
   name,
   read: parseCount,
   isWorse: (value, other) => value > other,
-  range: () => ({ best: 1, worst: allReplicas }),
+  range: () => minIsrRange,
 })
 
 export const defaultReplication = defineReplication("default.replication.factor")
@@ -42,12 +51,13 @@ export const defaultUnclean: BrokerDefault<boolean> = {
   name: "unclean.leader.election.enable",
   read: parseBoolean,
   isWorse: (value) => value,
+  range: () => ({ safest: false, weakest: true }),
 }
 
 /** What some processes have for a setting. A process that does not set it has the standard value. */
 export function resolveDefault<T>(
   processes: readonly HasSettings[],
-  { name, read, isWorse }: BrokerDefault<T>,
+  { name, read, isWorse, range }: BrokerDefault<T>,
   standard: T,
   interpretation: Interpretation,
 ): T {
@@ -67,12 +77,14 @@ export function resolveDefault<T>(
   )
   const other = [...set, ...all].find(({ value }) => value !== worst.value)
   if (worst.setting !== undefined) interpretation.take(worst.setting, String(worst.value))
-  if (other !== undefined)
-    interpretation.note(
-      other.setting ?? worst.setting,
-      `${name} is ${other.value} for one broker, and ${worst.value} for another. The table is for ${worst.value}`,
-    )
-  return worst.value
+  if (other === undefined) return worst.value
+  // The leader's value counts, so the minimum that stops most hides a broker that acknowledges records alone.
+  const weak = all.find(({ value }) => value !== worst.value && value === range(processes.length).weakest)
+  const { setting, value } = weak ?? other
+  const says = `${name} is ${value} for one broker, and ${worst.value} for another. The table is for ${worst.value}`
+  if (weak === undefined) interpretation.note(setting ?? worst.setting, says)
+  else interpretation.note(setting ?? worst.setting, `${says}. Give all brokers that value`, "lowest minimum")
+  return interpretation.pickExtreme(["lowest minimum"], { weakest: weak?.value }) ?? worst.value
 }
 
 /**
@@ -89,7 +101,7 @@ export function pickExtremeDefault<T>(
   const isStated = processes
     .map((one) => settingOf(one, name))
     .every((one) => one !== undefined && one.suppliedBy === undefined)
-  if (isShown || range === undefined) return undefined
+  if (isShown) return undefined
   return interpretation.pickExtreme(
     isStated ? [name, "settings"] : [name, "settings", "unset"],
     range(processes.length),

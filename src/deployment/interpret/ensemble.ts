@@ -130,7 +130,7 @@ function hitsWildcardBug(own: readonly ConfiguredProcess[], interpretation: Inte
     const release = process.version?.value
     const knownBug = wildcard && release && findZooKeeperBugs(release).find(({ id }) => id === bug)
     if (!knownBug) continue
-    const says = `with 0.0.0.0 as its own address, a server of ZooKeeper ${release} may not rejoin after a restart (${bug}, fixed in ${knownBug.fixed}). Use host names, or upgrade`
+    const says = `with 0.0.0.0 as its own address, a server of ZooKeeper ${release} may not rejoin after a restart (${bug}, fixed in ${knownBug.fixedIn}). Use host names, or upgrade`
     interpretation.note(wildcard, says, "return of voters")
     return interpretation.pickExtreme(["return of voters"], { worst: true })
   }

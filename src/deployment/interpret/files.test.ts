@@ -22,7 +22,7 @@ services:
       minInsyncReplicas: 2,
       uncleanElection: false,
       metadata: { kind: "zookeeper", servers: 3 },
-      profiles: { kafka: "kafka-3.3" },
+      profiles: { kafka: "kafka-3.5" },
     })
     expect(reading.taken).toContainEqual(expect.objectContaining({ setting: "KAFKA_MIN_INSYNC_REPLICAS", line: 5 }))
     expect(reading.taken).toContainEqual(expect.objectContaining({ setting: "Kafka", value: "3.5", line: 7 }))

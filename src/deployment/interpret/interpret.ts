@@ -15,6 +15,7 @@ import { type ExtremeCase, Interpretation, type UsedSetting } from "./interpreta
 import { type ClusterParts, splitIntoClusters } from "./parts.ts"
 import { buildServers } from "./servers.ts"
 import { buildTopics, mergeTopics } from "./topics.ts"
+import { dropUnreadValues } from "./unread-values.ts"
 import { noteRejectedSettings } from "./validation/rejected-settings.ts"
 import type { HasSettings } from "./values.ts"
 import { chooseProfiles, releaseOf, zooKeeperReleaseOf } from "./versions.ts"
@@ -60,7 +61,7 @@ export function interpretInputs(
   described: readonly ClusterInput[],
   overrides: ClusterOverrides,
 ): readonly InterpretedCluster[] {
-  const { clusters, unused } = splitIntoClusters(described, overrides.cluster)
+  const { clusters, unused } = splitIntoClusters(described.map(dropUnreadValues), overrides.cluster)
   return clusters.map((parts, index) => {
     const layoutWith = (interpretation: Interpretation): ClusterLayout =>
       buildLayout(parts, overrides, described.length > 0, interpretation)

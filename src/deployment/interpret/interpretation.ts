@@ -9,9 +9,15 @@ export interface UsedSetting extends InputLocation {
   readonly topic?: string
 }
 
-/** Asks for the best or the worst cluster that some gaps allow. */
+/**
+ * The values of an open fact with which a cluster stops least (`best`) and most (`worst`), and loses records least
+ * (`safest`) and most (`weakest`). The last two are needed only where they differ from the first two.
+ */
+export type Extremes<T> = { readonly [Towards in "best" | "worst" | "safest" | "weakest"]?: T | undefined }
+
+/** Asks for an extreme cluster that some gaps allow. */
 export interface ExtremeCase {
-  readonly towards: "best" | "worst"
+  readonly towards: keyof Extremes<unknown>
   readonly gaps: readonly InputGap[]
   /** The rack that fails, if a requirement names one. */
   readonly rack?: string | undefined
@@ -38,13 +44,9 @@ export class Interpretation {
   }
 
   /** The value to take for something that one of these gaps leaves open. Undefined if the usual one applies. */
-  pickExtreme<T>(
-    gaps: readonly InputGap[],
-    values: { readonly best?: T; readonly worst?: T | undefined },
-  ): T | undefined {
-    return gaps.some((gap) => this.#extremeCase?.gaps.includes(gap)) && this.#extremeCase
-      ? values[this.#extremeCase.towards]
-      : undefined
+  pickExtreme<T>(gaps: readonly InputGap[], values: Extremes<T>): T | undefined {
+    if (!this.#extremeCase?.gaps.some((gap) => gaps.includes(gap))) return undefined
+    return { safest: values.best, weakest: values.worst, ...values }[this.#extremeCase.towards]
   }
 
   get rack(): string | undefined {

@@ -70,12 +70,16 @@ export function splitIntoClusters(
   const shown = [...topics.filter(({ cluster }) => cluster === undefined), ...observed, ...defaults]
   const ids = [...replicaIds(topics), ...observed.map(({ id }) => id)]
   const fitting = clusters.filter(({ kafka }) => ids.length > 0 && ids.every((id) => kafka.flatMap(idsOf).includes(id)))
-  // Finds the cluster of a topic, an observed process or a default that names none: by the service that creates it, or
+  // Finds the cluster of a topic, an observed process or a default that names none: by the server that creates it, or
   // as the only cluster, or as the only one that has all ids in the tools' output.
-  const ownerOf = (place: InputLocation): Named | undefined => {
-    // A service of a Compose file may create topics.
-    const creator = processes.findLast(({ file, line }) => file === place.file && line <= place.line)
-    if (creator !== undefined && all.length > 1) return all.find(({ kafka }) => kafka.includes(creator))
+  const ownerOf = (place: InputLocation & Pick<ConfiguredTopic, "createdThrough">): Named | undefined => {
+    const labels = place.createdThrough?.split(".")
+    const creator =
+      labels === undefined || labels[0] === "localhost"
+        ? processes.findLast(({ file, line }) => file === place.file && line <= place.line)
+        : processes.find(({ hosts = [] }) => hosts.some((host) => labels.includes(host)))
+    if (creator !== undefined && all.length > 1)
+      return all.find(({ kafka, ensembles }) => [...kafka, ...ensembles.flat()].includes(creator))
     const [only, other] = clusters.length === 1 ? clusters : fitting
     if (only !== undefined && other === undefined) return only
     const names = joinTruncated(clusters.map(({ name }) => name))

@@ -1,8 +1,10 @@
 // Builds the topics of a layout, including `__consumer_offsets` and `__transaction_state`, with their effective
 // settings.
 
-import { isUncleanByDefault, type ReleaseProfiles } from "../../driver/release.ts"
+import { findKafkaVersion, type ReleaseProfiles } from "../../driver/release.ts"
+import { toRelease } from "../../driver/release-facts.ts"
 import { compareVersions } from "../../formats/spec/versions.ts"
+import { type KafkaDefaults, recommendedSettings } from "../../model/broker/known-settings/defaults.ts"
 import { cached, groupBy } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { joinTruncated } from "../../support/nearest.ts"
@@ -19,7 +21,9 @@ import {
   type BrokerDefault,
   defaultMinIsr,
   defaultReplication,
+  defaultsOfRelease,
   defaultUnclean,
+  minIsrRange,
   offsetsReplication,
   pickExtremeDefault,
   resolveDefault,
@@ -40,20 +44,17 @@ export interface TopicContext extends ClusterServers {
   readonly parts: ClusterParts
   readonly overrides: ClusterOverrides
   readonly profiles: ReleaseProfiles | undefined
-  /** Without files it is the default cluster, whose topics have as many replicas as fit, up to three. */
+  /** Without files its topics are replicated as in the setup `recommended`, as far as the brokers allow. */
   readonly hasFiles: boolean
 }
 
-/**
- * The topics of a cluster with their settings: those of an option, of the topic, of the brokers, or of Kafka. Kafka's
- * are in `ReplicationConfigs`, `ServerLogConfigs`, `GroupCoordinatorConfig` and `TransactionLogConfig`.
- */
+/** The topics of a cluster with their settings: those of an option, of the topic, of the brokers, or of Kafka. */
 export function buildTopics(
   context: TopicContext,
   interpretation: Interpretation,
 ): Pick<ClusterLayout, "topics" | "offsets" | "transactions" | "usesTransactions"> {
-  const { parts, overrides, nodes, metadata, profiles, hasFiles } = context
-  const release = profiles?.kafka?.replace("kafka-", "")
+  const { parts, overrides, nodes, hasFiles } = context
+  const release = findKafkaVersion(context)
   const brokers = nodes.filter(({ isBroker }) => isBroker)
   if ((overrides.replicationFactor ?? 0) > brokers.length) {
     const expected = `at most ${brokers.length}, the number of brokers, because each replica needs a broker of its own`
@@ -75,21 +76,25 @@ export function buildTopics(
       "unset",
       "the input has no broker settings. Add the brokers' configuration files, or the output of kafka-topics --describe",
     )
-  const usual = Math.min(3, brokers.length)
+  const ofKafka = defaultsOfRelease(context)
+  const recommended = { ...ofKafka, ...recommendedSettings(toRelease(release)) }
+  const usual = Math.min(recommended["default.replication.factor"], brokers.length)
+  const omitted = (name: NumericDefault, most = usual): number =>
+    hasFiles ? ofKafka[name] : Math.min(recommended[name], most)
   let ofControllers: number | undefined
   const replicas = (): number => {
     if (!known.has(defaultReplication.name)) {
       ofControllers = pickControllerReplication(nodes, interpretation)
       noteUnusedReplication(nodes, release, interpretation)
     }
-    return Math.min(ofBrokers(defaultReplication, hasFiles ? 1 : usual), ofControllers ?? Infinity)
+    return Math.min(ofBrokers(defaultReplication, omitted("default.replication.factor")), ofControllers ?? Infinity)
   }
   const deciders =
     overrides.minInsyncReplicas === undefined ? findMinIsrSources(nodes, parts, release, interpretation) : brokers
   const minimum = (): number =>
-    ofBrokers(defaultMinIsr, hasFiles ? 1 : Math.min(2, overrides.replicationFactor ?? usual), deciders)
+    ofBrokers(defaultMinIsr, omitted("min.insync.replicas", overrides.replicationFactor), deciders)
   // With KRaft, the controller elects leaders by its own setting.
-  const unclean = (): boolean => ofBrokers(defaultUnclean, isUncleanByDefault(profiles ?? {}, metadata), nodes)
+  const unclean = (): boolean => ofBrokers(defaultUnclean, ofKafka["unclean.leader.election.enable"], nodes)
   const listed = mergeTopics(parts.topics)
   const isPlaced = fitsPlacement(context, interpretation)
   const buildTopic = (topic: Listed, standard: TopicDefaults, options: ClusterOverrides): ClusterTopic => {
@@ -102,14 +107,13 @@ export function buildTopics(
     const present = own(topic.replicationFactor, parseCount) ?? partitions[0]?.replicas.length
     const replicationFactor = options.replicationFactor ?? present ?? standard.replicas()
     // A listed topic may have a minimum of its own that the input does not show, as with the output of kcat.
-    const hidden =
-      topic.file === undefined
-        ? undefined
-        : interpretation.pickExtreme(["topic settings"], { best: 1, worst: allReplicas })
+    const hidden = topic.file === undefined ? undefined : interpretation.pickExtreme(["topic settings"], minIsrRange)
     const minimum =
       options.minInsyncReplicas ?? own(topic.minInsyncReplicas, parseCount) ?? hidden ?? standard.minimum()
     return {
       name: name === null ? null : escapeControlCharacters(name),
+      ...(topic.partitionCount !== undefined && { partitionCount: topic.partitionCount }),
+      ...(topic.cleanupPolicy !== undefined && { cleanupPolicy: topic.cleanupPolicy.value }),
       replicationFactor,
       minInsyncReplicas: minimum === allReplicas ? replicationFactor : minimum,
       uncleanElection: options.uncleanElection ?? own(topic.uncleanElection, parseBoolean) ?? standard.unclean(),
@@ -119,16 +123,30 @@ export function buildTopics(
   const internal = (name: string, standard: TopicDefaults, options: ClusterOverrides): ClusterTopic =>
     buildTopic(listed.get(name) ?? { name }, standard, options)
   // Kafka 0.10 has no transactions, and creates its topic for offsets on the brokers that there are (KIP-115).
-  const isEarly = profiles?.kafka === "kafka-0.10"
-  const ofOffsets = (): number => ofBrokers(offsetsReplication, hasFiles ? 3 : usual)
+  const isEarly = toRelease(release).isBefore("0.11")
+  const ofOffsets = (): number => ofBrokers(offsetsReplication, omitted("offsets.topic.replication.factor"))
+  // A topic's listing does not show whether its minimum is its own, or a default that `__consumer_offsets` has too.
+  const offsetsMinimum = (): number => {
+    const isShown = isDescribed || brokers.some((broker) => settingOf(broker, defaultMinIsr.name))
+    if (isShown || [...listed.values()].every((one) => one.minInsyncReplicas === undefined)) return minimum()
+    interpretation.guess(
+      "lowest minimum",
+      `the input does not show the min.insync.replicas of ${offsetsName}. Add that topic, or the brokers' configuration`,
+    )
+    return interpretation.pickExtreme(["lowest minimum"], { safest: minIsrRange.safest }) ?? minimum()
+  }
   const offsets = internal(
     offsetsName,
-    { replicas: () => (isEarly ? Math.min(ofOffsets(), brokers.length) : ofOffsets()), minimum, unclean },
+    {
+      replicas: () => (isEarly ? Math.min(ofOffsets(), brokers.length) : ofOffsets()),
+      minimum: offsetsMinimum,
+      unclean,
+    },
     { ...overrides, replicationFactor: undefined },
   )
   const ofTransactions = {
-    replicas: () => ofBrokers(transactionReplication, hasFiles ? 3 : usual),
-    minimum: () => ofBrokers(transactionMinIsr, hasFiles ? 2 : Math.min(2, usual)),
+    replicas: () => ofBrokers(transactionReplication, omitted("transaction.state.log.replication.factor")),
+    minimum: () => ofBrokers(transactionMinIsr, omitted("transaction.state.log.min.isr")),
     unclean: () => false,
   }
   const transactions = isEarly ? null : internal(transactionsName, ofTransactions, {})
@@ -167,6 +185,10 @@ export function buildTopics(
       listed.has(transactionsName),
   }
 }
+
+type NumericDefault = {
+  [Name in keyof KafkaDefaults]: KafkaDefaults[Name] extends number ? Name : never
+}[keyof KafkaDefaults]
 
 type Listed = Omit<Partial<ConfiguredTopic>, "name"> & { readonly name: string | null }
 

@@ -11,12 +11,10 @@ import {
   withZooKeeper,
 } from "../../../test/helpers/survive/operator-files.ts"
 import { fileIn, toyRoot } from "../../../test/helpers/toy-io.ts"
-import { readConfiguration } from "../../formats/spec/configuration.ts"
-import { normaliseDocument } from "../../formats/spec/normalise.ts"
 import { parseOverride } from "../../formats/spec/overrides.ts"
+import { resolveCluster } from "../../formats/spec/resolve-cluster.ts"
 import { findSystem } from "../../formats/spec/scenario.ts"
 import { upTo } from "../../model/up-to.ts"
-import { shapeOf } from "../../support/shape.ts"
 import { partAt } from "../../support/validate.ts"
 import { createDocument } from "../../support/yaml/document.ts"
 import { resolveClusterKey } from "./cluster-key.ts"
@@ -32,10 +30,7 @@ function resolve(texts: readonly string[], keys: object = {}, ...set: readonly s
   const overrides = set.map(parseOverride)
   const document = resolveClusterKey(createDocument({ cluster, ...keys }, "file.yaml"), { overrides })
   const system = findSystem(document, systems, String(partAt(document.data, ["model"])))
-  const shape = { properties: { config: shapeOf(system.config) } }
-  const { config } = readConfiguration(normaliseDocument(document, shape, system.knownSettings ?? []), system, {
-    overrides,
-  })
+  const { config } = resolveCluster(document, system, { overrides })
   const { notes = [], doubts = [] } = document.source ?? {}
   const at = (path: string): unknown => partAt(config, path.split("."))
   return { model: system.name, at, notes: notes.join("\n"), doubts: doubts.join("\n") }
@@ -43,6 +38,13 @@ function resolve(texts: readonly string[], keys: object = {}, ...set: readonly s
 
 const separate = (variables: (id: number) => Record<string, string | number> = () => threeReplicas): string =>
   compose(kraftNodes(["broker", "broker", "broker", "controller"], variables))
+
+test("brokers that differ in whether one replica is enough prevent a pass, unless the user chooses", () => {
+  const variables = (id: number) => ({ ...threeReplicas, ...(id === 2 && { KAFKA_MIN_INSYNC_REPLICAS: 1 }) })
+  const mixed = [compose(kraftNodes(["broker", "broker", "broker", "controller"], variables, "3.9.1"))]
+  expect(resolve(mixed).doubts).toContain("min.insync.replicas is 1 for one broker, and 2 for another")
+  expect(resolve(mixed, {}, "kafka.min.insync.replicas=1").doubts).toBe("")
+})
 
 describe("the defaults are Kafka's", () => {
   test("in a recent release", () => {

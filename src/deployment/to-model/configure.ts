@@ -38,16 +38,20 @@ export function configureCluster(cluster: InterpretedCluster, use: ClusterUse, o
   // The part of a configuration that the user has not replaced. Only there can a gap still matter.
   const open = (some: Settings): Settings => dropReplaced(system, some, [...written, ...set], [])
   const read = dropReplaced(system, mergeConfigs(config, own.preset ?? {}), written, set)
-  /** As for a requirement of `survive`, a gap matters if the worst cluster that it allows is another one. */
+  /** As for a requirement of `survive`, a gap matters if the worst or the weakest cluster that it allows is another one. */
   function matters(gap: InputGap): boolean {
     if (["anything", "unseen", "unity of voters"].includes(gap)) return true
-    const worst = toModelCluster({ ...cluster, layout: cluster.extremeCase({ towards: "worst", gaps: [gap] }) }, use)
-    const isSame = worst.model === model && isDeepStrictEqual(open(worst.config), open(config))
-    return !isSame || worst.doubts.length > doubts.length
+    return (["worst", "weakest"] as const).some((towards) => {
+      const other = toModelCluster({ ...cluster, layout: cluster.extremeCase({ towards, gaps: [gap] }) }, use)
+      const isSame = other.model === model && isDeepStrictEqual(open(other.config), open(config))
+      return !isSame || other.doubts.length > doubts.length
+    })
   }
   const gaps = [...new Set(cluster.doubts.map(({ gap }) => gap))].filter(matters)
   const ofInput = cluster.doubts.filter(({ gap }) => gaps.includes(gap)).map(({ says }) => says)
   const { assumed, notes: ofReader, unused } = cluster.reading
+  const voters = votersOf(cluster.layout)
+  const combined = voters.flatMap(({ kind, id }) => (kind === "broker" ? id : []))
   const isChanged = written.length + set.length > 0
   return {
     model,
@@ -55,7 +59,7 @@ export function configureCluster(cluster: InterpretedCluster, use: ClusterUse, o
     source: {
       notes: [
         `${isChanged ? "Read, before your own settings" : "Read"}: ${summarise(cluster)}`,
-        ...describeDefaults(assumed, open(config)),
+        ...(assumed.length === 0 ? [] : [`Not in the input, so assumed: ${assumed.join(", ")}`]),
         // A model of Kafka has one profile, that of Kafka.
         ...ofReader
           .filter((note) => model !== "cluster" || !note.includes("modelled as zookeeper-"))
@@ -66,6 +70,7 @@ export function configureCluster(cluster: InterpretedCluster, use: ClusterUse, o
           ([kind, parts]) => `Not used: ${kind} ${joinTruncated([...new Set(parts.map(({ name }) => name))], 8)}`,
         ),
       ],
+      ...(combined.length > 0 && { combined: { brokers: combined, controllers: voters.length } }),
       doubts: [...doubts, ...ofInput.map(withOwnAdvice)].map((text) => text.replace(/\.$/, "")),
     },
   }
@@ -87,17 +92,6 @@ function summariseTopics({ topics }: ClusterLayout): readonly string[] {
   if (only === undefined || other !== undefined) return count
   const { replicationFactor, minInsyncReplicas } = only.settings
   return [...count, `replication factor ${replicationFactor}`, `min.insync.replicas=${minInsyncReplicas}`]
-}
-
-/** No file of a cluster describes its clients. */
-function describeDefaults(assumed: readonly string[], { kafka = {} }: Settings): readonly string[] {
-  const { acks, retries } = kafka as Settings
-  const values = Object.entries({ acks, retries }).flatMap(([name, value]) =>
-    value === undefined ? [] : `${name}=${value}`,
-  )
-  const producer = values.length === 0 ? [] : [`the default producer of the release (${values.join(", ")})`]
-  const all = [...assumed, ...producer]
-  return all.length === 0 ? [] : [`Not in the input, so assumed: ${all.join(", ")}`]
 }
 
 const optionKeys: Readonly<Record<string, string>> = {

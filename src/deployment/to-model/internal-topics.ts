@@ -1,6 +1,7 @@
 // `__consumer_offsets` and `__transaction_state` of a real cluster, as the section `transactions` of a model.
 
-import { compareVersions } from "../../formats/spec/versions.ts"
+import { findKafkaVersion } from "../../driver/release.ts"
+import { toRelease } from "../../driver/release-facts.ts"
 import { modelSizeMax } from "../cluster.ts"
 import type { ObservedPartition } from "../files/setting.ts"
 import type { InterpretedCluster } from "../interpret/interpret.ts"
@@ -62,4 +63,4 @@ export function convertInternalTopics(
 
 /** Before Kafka 3.7, a topic with fewer replicas than its minimum takes no write (KAFKA-15583). */
 const rejectsShortTopics = ({ layout }: InterpretedCluster): boolean =>
-  compareVersions(layout.profiles?.kafka?.replace("kafka-", "") ?? "3.7", "3.7") < 0
+  toRelease(findKafkaVersion(layout)).isBefore("3.7")

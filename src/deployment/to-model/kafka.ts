@@ -5,6 +5,7 @@ import { brokersMax } from "../../model/sizes.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 import { formatCount } from "../../support/text.ts"
 import { modelSizeMax } from "../cluster.ts"
+import { defaultsOfRelease } from "../interpret/defaults.ts"
 import type { InterpretedCluster } from "../interpret/interpret.ts"
 import { brokersOf, type ClusterTopic, canExist, internalTopicsOf } from "../layout.ts"
 import { labelsOf } from "../topic-classes.ts"
@@ -13,13 +14,7 @@ import { convertInternalTopics, listCoordinatorBrokers } from "./internal-topics
 import { doubtPresentState } from "./present-state.ts"
 import { hasUsableRacks, listRacks } from "./racks.ts"
 import { type ModelTopic, type NamedTopic, orderReplicas, reduceCluster } from "./reduce.ts"
-import {
-  findCommonValue,
-  findModelledValue,
-  listBrokerSettings,
-  listProducerDefaults,
-  type Settings,
-} from "./settings.ts"
+import { findCommonValue, findModelledValue, listBrokerSettings, type Settings } from "./settings.ts"
 import type { ClusterUse, ConfigPart } from "./use.ts"
 
 /** The topic that stands for those that clients will create. */
@@ -57,7 +52,6 @@ export function convertKafka(cluster: InterpretedCluster, use: ClusterUse): Conf
   const hasPartitions = unlisted !== undefined && use.limits === undefined && partitions <= partitionsOfNewTopicMax
   const hasRacks = hasUsableRacks(layout)
   const coordinators = convertInternalTopics(cluster, use, ids.length)
-  const { acks, ...producer } = listProducerDefaults(layout.profiles?.kafka)
   const kafka = {
     profile: layout.profiles?.kafka,
     brokers: ids.length,
@@ -70,10 +64,6 @@ export function convertKafka(cluster: InterpretedCluster, use: ClusterUse): Conf
     "num.partitions": hasPartitions && partitions > 1 ? partitions : undefined,
     "unclean.leader.election.enable": uncleanElection,
     ...listBrokerSettings(cluster),
-    ...(use.electsPreferred && { "auto.leader.rebalance.enable": undefined }),
-    // A write that names its acks needs a producer that can use any.
-    acks: events?.some((words) => words.some((word) => word.startsWith("acks="))) ? undefined : acks,
-    ...producer,
     topics:
       unlisted && (events !== undefined || use.hasOwnTopics)
         ? undefined
@@ -135,7 +125,8 @@ function readTopicDefaults(
   cluster: InterpretedCluster,
   brokers: number,
 ): Pick<ModelTopic, "replicationFactor" | "minInsyncReplicas"> {
-  const read = (name: string, most: number): number => Math.min(Number(findCommonValue(cluster, name)) || 1, most)
+  const read = (name: "default.replication.factor" | "min.insync.replicas", most: number): number =>
+    Math.min(Number(findCommonValue(cluster, name)) || defaultsOfRelease(cluster.layout)[name], most)
   return {
     replicationFactor: read("default.replication.factor", Math.min(brokers, modelSizeMax)),
     minInsyncReplicas: read("min.insync.replicas", modelSizeMax),

@@ -65,12 +65,8 @@ export function dropReplaced(
   replaced: readonly DataPath[],
   changed: readonly DataPath[],
 ): Settings {
-  const isProducerOwn = replaced.some((key) => key.join(".") === "kafka.producer")
   const isDropped = (sets: DataPath): boolean =>
-    replaced.some((key) => sameKey(key, sets)) ||
-    [...replaced, ...changed].some((key) => dependsOn(key, sets)) ||
-    // An idempotent producer needs acks=all, which older releases then chose.
-    (isProducerOwn && sets.join(".") === "kafka.acks")
+    replaced.some((key) => sameKey(key, sets)) || [...replaced, ...changed].some((key) => dependsOn(key, sets))
   const dropped = listKeys(system, read).filter(({ sets }) => isDropped(sets))
   return prune(dropped.reduce<unknown>((config, { at }) => withValue(config, at, undefined), read)) as Settings
 }

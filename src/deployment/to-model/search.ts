@@ -6,13 +6,14 @@ import { joinTruncated } from "../../support/nearest.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
 import { partAt } from "../../support/validate.ts"
 import { createDocument } from "../../support/yaml/document.ts"
+import { defaultsOfRelease } from "../interpret/defaults.ts"
 import type { InterpretedCluster } from "../interpret/interpret.ts"
 import { findEnsembleBugs, findReleaseBugs } from "../known-bugs.ts"
 import { brokersOf, isEnsemble } from "../layout.ts"
 import { readClusters } from "../read-clusters.ts"
 import { configureCluster } from "./configure.ts"
 import { type ModelCluster, modelOf } from "./model-cluster.ts"
-import { findModelledValue, listProducerDefaults, type Settings } from "./settings.ts"
+import type { Settings } from "./settings.ts"
 
 export interface ClusterSearch {
   readonly document: ClusterDocument
@@ -32,6 +33,7 @@ const ofBrokers = {
   sessionExpiries: 2,
   slowFollowers: 2,
   cuts: 3,
+  preferredElections: 1,
 }
 
 /** How often each fault or client action may happen in one run. */
@@ -59,23 +61,21 @@ export function planClusterSearches(
   return clusters.map((cluster) => {
     const { layout, name } = cluster
     const model = modelOf(layout)
-    // The model `kraft` has no timer for this, so the elections are requests.
-    const rebalances = model === "kraft" && findModelledValue(cluster, "auto.leader.rebalance.enable") !== false
     const preset = {
       ...presets[model],
       // Most guarantees are about acks=all, so the runs have it even where it is not the default.
-      ...(model !== "zookeeper" &&
-        listProducerDefaults(layout.profiles?.kafka).acks === 1 && { kafka: { acks: ["all", "1"] } }),
-      budgets: { ...budgets[model], ...(rebalances && { preferredElections: 2 }) },
+      ...(model !== "zookeeper" && defaultsOfRelease(layout).acks === "1" && { kafka: { acks: ["all", "1"] } }),
+      budgets: budgets[model],
     }
-    const use = { internalTopics: "topics", hasOwnTopics: false, limits, electsPreferred: model === "kraft" } as const
+    const use = { internalTopics: "topics", hasOwnTopics: false, limits } as const
     const { config, source } = configureCluster(cluster, use, { config: {}, overrides, preset })
     const data = {
       model,
       about: `${clusters.length > 1 ? `The cluster ${name}` : "This cluster"} under overlapping failures: ${describeFailures(model, config)}`,
       config,
       otherBudgets: 0,
-      knownDefects: "release",
+      // A real cluster has also been restarted, and the traces of some bugs begin that way.
+      ...(model !== "zookeeper" && { tracesMaySet: ["start"] }),
       run: { runs: Math.ceil((usualRuns[model] * weighSize(model, config)) / clusters.length), seed: 1 },
     }
     const notes = [...source.notes, ...describeReleaseBugs(cluster)]

@@ -1,7 +1,5 @@
-// The settings of a real cluster beyond its layout, with Kafka's defaults for those that its files leave out.
+// The settings of a real cluster beyond its layout. The resolver of configurations adds those that its files omit.
 
-import { compareVersions } from "../../formats/spec/versions.ts"
-import { idempotentSince, retriesSince } from "../../model/broker/known-settings/producer.ts"
 import { isHarmless } from "../../model/broker/known-settings/table.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
@@ -40,22 +38,11 @@ export function findModelledValue(cluster: InterpretedCluster, name: string): st
 }
 
 export const listBrokerSettings = (cluster: InterpretedCluster): Settings => ({
-  "auto.create.topics.enable": findModelledValue(cluster, "auto.create.topics.enable") ?? true,
-  "auto.leader.rebalance.enable": findModelledValue(cluster, "auto.leader.rebalance.enable") ?? true,
+  "auto.create.topics.enable": findModelledValue(cluster, "auto.create.topics.enable"),
+  "auto.leader.rebalance.enable": findModelledValue(cluster, "auto.leader.rebalance.enable"),
   "log.flush.interval.messages": findModelledValue(cluster, "log.flush.interval.messages"),
   "replica.selector.class": findModelledValue(cluster, "replica.selector.class"),
 })
-
-/** The Java producer of a release without any setting. Idempotence follows from these. */
-export function listProducerDefaults(profile: string | undefined): Settings {
-  const isBefore = (release: string): boolean =>
-    profile !== undefined && compareVersions(`${profile.replace("kafka-", "")}.99`, release) < 0
-  return {
-    acks: isBefore(idempotentSince) ? 1 : "all",
-    retries: isBefore(retriesSince) ? 0 : 2 ** 31 - 1,
-    "max.in.flight.requests.per.connection": 5,
-  }
-}
 
 /** Names the settings of the files that can change a result, and that the model does not get. */
 export function describeUncovered(cluster: InterpretedCluster): readonly string[] {

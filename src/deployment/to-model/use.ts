@@ -14,8 +14,6 @@ export interface ClusterUse {
   /** Whether the user names topics. If neither the user, the events nor the input do, the cluster gets one. */
   readonly hasOwnTopics: boolean
   readonly limits?: SizeLimits
-  /** Whether the caller's preferred elections stand for auto.leader.rebalance.enable. */
-  readonly electsPreferred?: boolean
 }
 
 /** A part of a model's configuration. */

@@ -6,7 +6,7 @@ export const immerState: unique symbol = Symbol.for("immer-state") as never
 
 /**
  * What immer's functions find in one of our drafts: the data of a real draft of immer that went through the same changes.
- * Models for version 0.1.0 may call them. Immer's production builds have other names for this data, and understand none of
+ * A user's model may call them. Immer's production builds have other names for this data, and understand none of
  * it. Our own `original` and `current` always work.
  */
 export function immerStateOf(draft: object): unknown {

@@ -2,7 +2,8 @@
 // it. A file begins with a title line, the length of the header in four bytes, and the header as JSON. The states
 // follow, and checkpoint.ts reads and writes them.
 
-import { QuorateError } from "../../support/errors.ts"
+import { isRecord, tryParseJson } from "../../support/collections.ts"
+import { QuorateError, upgradeAdvice } from "../../support/errors.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
 import { isSplits, type Splits } from "../splits/split.ts"
@@ -62,16 +63,10 @@ export function readHeader(load: CheckpointReader): CheckpointHeader {
   if (begins !== title) throw cannotResumeError("it does not begin like a saved search")
   const length = new Int32Array(readBytes(load, 4).buffer)[0] ?? 0
   const header = tryParseJson(new TextDecoder().decode(readBytes(load, length)))
+  if (isRecord(header) && Number(header.format) > 2)
+    throw cannotResumeError(`expected format 2, found ${header.format}. ${upgradeAdvice}`)
   if (!isHeader(header)) throw cannotResumeError("its header is damaged")
   return header
-}
-
-function tryParseJson(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return null
-  }
 }
 
 const isWhole = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) >= 0

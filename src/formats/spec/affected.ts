@@ -73,12 +73,19 @@ const spansOf = (affected: AffectedReleases) =>
 export const hasBug = (affected: AffectedReleases, version: string): boolean =>
   spansOf(affected).some(({ starts, fixes }) => hasChange(starts, version) && !hasChange(fixes, version))
 
-/** The first release with the fix after this one, if there is any. */
-export const findNextFix = (affected: AffectedReleases, version: string): string | undefined =>
+/** The first releases with a bug. */
+export const listStarts = (affected: AffectedReleases): readonly string[] =>
+  spansOf(affected).flatMap(({ starts }) => starts)
+
+/** The first releases with its fix, the oldest first. */
+export const listFixes = (affected: AffectedReleases): readonly string[] =>
   spansOf(affected)
     .flatMap(({ fixes }) => fixes)
     .sort(compareVersions)
-    .find((fix) => compareVersions(fix, version) > 0)
+
+/** The first release with the fix after this one, if there is any. */
+export const findNextFix = (affected: AffectedReleases, version: string): string | undefined =>
+  listFixes(affected).find((fix) => compareVersions(fix, version) > 0)
 
 /**
  * The reason that a bug's entry gives for a profile in which the search result differs from the affected releases. A

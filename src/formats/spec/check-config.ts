@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util"
 import type { ErrorCode } from "../../support/errors.ts"
 import { type DataPath, formatPath, inputError } from "../../support/problem.ts"
 import { shapeOf } from "../../support/shape.ts"
@@ -12,9 +13,12 @@ export function checkConfig(document: SpecDocument, system: System, code: ErrorC
   const written = partAt(document.data, ["config"]) ?? {}
   const checked = validateData(plainConfig(system.config), written, newKeyHints(shapeOf(system.config), system))
   if (checked.ok) return checked.value
+  // A default that was filled in has the place of the whole configuration.
+  const isDefault = (at: DataPath): boolean =>
+    partAt(document.data, at) === undefined || isDeepStrictEqual(document.place(at), document.place(["config"]))
   const problems = checked.problems.map(({ path, part, says }) => {
     const at = ["config", ...path]
-    const advice = partAt(written, path) === undefined ? adviseOnDefault(system, path) : ""
+    const advice = isDefault(at) ? adviseOnDefault(system, path) : ""
     return { ...document.place(at, part), says: `${formatPath(at)}: ${says}${advice}` }
   })
   throw inputError(code, document.file, problems)

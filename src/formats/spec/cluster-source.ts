@@ -16,6 +16,8 @@ export interface ClusterSource {
   readonly notes: readonly string[]
   /** The reasons why a pass would not be true of the real cluster. */
   readonly doubts: readonly string[]
+  /** The ids of the brokers that are controllers too, and how many controllers there are in all. */
+  readonly combined?: { readonly brokers: readonly number[]; readonly controllers: number } | undefined
   /** For `check FILE…`: those files. */
   readonly arguments?: readonly string[]
 }

@@ -14,14 +14,15 @@ import type { SpecDocument } from "../../support/yaml/document.ts"
 import { checkConfig } from "./check-config.ts"
 import { profileChoices, ruleChoices } from "./choices.ts"
 import { findUnmetCondition } from "./conditions.ts"
-import { collectFacts, combineSettings, describeUnused, type GivenSetting } from "./given-settings.ts"
+import { describeUnused, type GivenSetting } from "./given-settings.ts"
+import { readUncheckedHistories } from "./history.ts"
 import { findUnsupportedFeatures, type UnsupportedFeatures } from "./newer-features.ts"
 import type { NormalisedDocument } from "./normalise.ts"
 import { normaliseOverrides } from "./normalise-overrides.ts"
 import { isSwitchedOff } from "./optional-part.ts"
 import { OverrideError } from "./override-error.ts"
 import { applyOverrides, covers, findSetter, type Override, removeAt, tryOverrides } from "./overrides.ts"
-import { type Profile, readProfilesOf, resolveProfile } from "./profiles.ts"
+import { type Profile, resolveProfile } from "./profiles.ts"
 import type { SharedDefault } from "./shared-defaults.ts"
 import type { System } from "./system.ts"
 
@@ -60,21 +61,10 @@ export interface ResolvedConfiguration {
 
 /**
  * The complete configuration under `config` of a document. The overrides change it, and the profile that it names decides
- * the choices that neither the document nor an override mentions.
+ * the choices that neither the document nor an override mentions. Omitted settings have the model's own defaults, so a
+ * cluster that a user describes goes through `resolveCluster`.
  */
 export function readConfiguration(
-  document: SpecDocument & Partial<NormalisedDocument>,
-  system: System,
-  options: ConfigurationOptions = {},
-): ResolvedConfiguration {
-  const read = readWithProfile(document, system, options)
-  // A stored trace has each value already.
-  if (options.isComplete) return read
-  const { overrides, notes } = combineSettings(system, collectFacts(read.config, read, options.implied))
-  return { ...read, config: applyOverrides(system, read.config, overrides), notes: [...read.notes, ...notes] }
-}
-
-function readWithProfile(
   document: SpecDocument & Partial<NormalisedDocument>,
   system: System,
   {
@@ -83,7 +73,7 @@ function readWithProfile(
     code = "BAD_SPEC",
     root = packageRoot,
     isComplete = false,
-  }: ConfigurationOptions,
+  }: ConfigurationOptions = {},
 ): ResolvedConfiguration {
   const conflicts = (document.conflicts ?? []).map((one) => ({ ...one, says: `${formatPath(one.path)}: ${one.says}` }))
   if (conflicts.length > 0) throw inputError(code, document.file, conflicts)
@@ -207,7 +197,7 @@ export const listProfileOverrides = ({ choices }: Profile): readonly Override[] 
 
 /** The rules that differ in some version. A profile that is set later decides these. */
 function namedByProfiles(system: System, root: string): readonly string[] {
-  const named = new Set(readProfilesOf(root, system).flatMap(({ choices }) => Object.keys(choices)))
+  const named = readUncheckedHistories(root)
   return profileChoices(system)
     .map(({ id }) => id)
     .filter((id) => named.has(id))

@@ -3,6 +3,7 @@
 // 1. A configuration alone cannot say this, because it has defaults, and several of Kafka's names lead to one key.
 // 2. Notes name a setting that is not used, but never its value, which can be a password.
 
+import { isDeepStrictEqual } from "node:util"
 import { groupBy } from "../../support/collections.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
@@ -10,7 +11,7 @@ import type { DataPath } from "../../support/problem.ts"
 import { partAt } from "../../support/validate.ts"
 import { covers, type Override, toOverride } from "./overrides.ts"
 import type { Profile } from "./profiles.ts"
-import type { KnownSetting, SettingFacts, System } from "./system.ts"
+import type { KnownSetting, OmittedValues, SettingFacts, System } from "./system.ts"
 import { compareVersions } from "./versions.ts"
 
 /** One value of a file or of an override. */
@@ -31,9 +32,11 @@ export interface GivenSettings {
   readonly profile?: Profile | undefined
   /** As it was written, such as `3.5.9`. */
   readonly release?: string | undefined
+  /** Absent if the omitted settings have the model's own defaults. */
+  readonly omitted?: OmittedValues | undefined
 }
 
-/** A value that nobody has set, where the real system has another default. */
+/** A value that nobody has set, where the model cannot use the real system's default. */
 export interface Assumption {
   readonly name: string
   readonly value: unknown
@@ -46,7 +49,7 @@ const matches = (pattern: DataPath, path: DataPath): boolean =>
 /** `others` count as given too, such as the alternatives under `vary`. */
 export function collectFacts(
   config: unknown,
-  { given, profile }: GivenSettings,
+  { given, profile, omitted }: GivenSettings,
   others: readonly Override[] = [],
 ): SettingFacts {
   return {
@@ -58,28 +61,27 @@ export function collectFacts(
     isGiven: (...path) =>
       given.some(({ sets }) => sets !== undefined && matches(sets, path)) || others.some((one) => covers(one, path)),
     hasOwnKey: (path) => given.some(({ sets, setting }) => setting === undefined && sets?.join(".") === path),
+    omitted,
     isBefore: (release) => profile !== undefined && compareVersions(profile.version, release) < 0,
   }
 }
 
-/** The changes that follow from several settings together, and from the release. */
+/** The changes that follow from several settings together and from the release, and the note on its weak defaults. */
 export function combineSettings(
   { knownSettings = [] }: System,
   facts: SettingFacts,
-): { readonly overrides: readonly Override[]; readonly notes: readonly string[] } {
+): { readonly overrides: readonly Override[]; readonly notes: readonly string[]; readonly weak: readonly string[] } {
   const outcomes = [...new Set(knownSettings.flatMap(({ combine }) => combine ?? []))].map((combine) => combine(facts))
+  const weak = outcomes.flatMap(({ weak = {} }) => Object.entries(weak)).map(([name, value]) => `${name}=${value}`)
   return {
     overrides: outcomes
       .flatMap(({ set = {} }) => Object.entries(set))
-      .filter(([path, value]) => facts.at(path) !== value)
+      .filter(([path, value]) => !isDeepStrictEqual(facts.at(path), value))
       .map(([path, value]) => toOverride(path.split("."), value)),
     notes: outcomes.flatMap(({ notes = [] }) => notes),
+    weak: weak.length === 0 ? [] : [`Omitted, so Kafka's defaults apply: ${weak.join(", ")}`],
   }
 }
-
-/** Whether a value was written under a name of the real system. */
-export const hasRealName = ({ at, setting }: GivenSetting): boolean =>
-  setting !== undefined || String(at.at(-1)).includes(".")
 
 export function listAssumptions({ knownSettings = [] }: System, facts: SettingFacts): readonly Assumption[] {
   const byName = new Map(knownSettings.flatMap(({ name, assume }) => (assume ? [[name, assume] as const] : [])))

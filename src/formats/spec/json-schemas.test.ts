@@ -23,7 +23,7 @@ test("what may be configured depends on the model", () => {
   expect(schema).toMatchObject({
     properties: { model: { enum: ["jugs", "lamp"] } },
     required: ["about"],
-    if: { required: ["cluster"] },
+    if: { anyOf: [{ required: ["cluster"] }, { required: ["extends"] }] },
     else: { required: ["model"] },
     additionalProperties: false,
     allOf: [

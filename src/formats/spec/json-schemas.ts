@@ -2,14 +2,18 @@
  * Generates the JSON Schemas with which editors complete and check scenarios, traces and the other YAML files. They are
  * derived from the zod schemas that validate those files, so the two cannot drift apart.
  */
+
 import * as z from "zod"
+import { reportSchema } from "../../report/schema.ts"
 import { groupBy } from "../../support/collections.ts"
+import type { DataPath } from "../../support/problem.ts"
 import { partAt } from "../../support/validate.ts"
 import { bugSchema, outOfScopeSchema } from "./bugs.ts"
 import { clusterKeySchema } from "./cluster-source.ts"
 import { profileSchema } from "./profiles.ts"
+import { listRealDefaults } from "./real-defaults.ts"
 import { rulesSchema } from "./rules.ts"
-import { scenarioSchema } from "./scenario-schema.ts"
+import { scenarioFileSchema } from "./scenario-schema.ts"
 import type { System } from "./system.ts"
 import { termSchema } from "./terms.ts"
 
@@ -29,7 +33,7 @@ export function buildJsonSchemas(
 ): JsonSchemas {
   return {
     [scenarioFile]: addTitle("A scenario of Quorate", {
-      ...withClusterKey(byModel(scenarioSchema, systems, "")),
+      ...withClusterKey(byModel(scenarioFileSchema, systems, "")),
       definitions: configurations(systems),
     }),
     "trace.schema.json": addTitle("A trace of Quorate", byModel(trace, systems, scenarioFile)),
@@ -38,6 +42,7 @@ export function buildJsonSchemas(
       withClusterKey(byModel(incident, systems, scenarioFile)),
     ),
     [historyFile]: addTitle("A line of a history that Quorate checks", numbersAsText(toEditorSchema(history))),
+    "report.schema.json": addTitle("The result of a check of Quorate", toEditorSchema(reportSchema)),
     "bug.schema.json": addTitle("A bug of Quorate's corpus", {
       if: { required: ["outOfScope"] },
       // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema
@@ -55,16 +60,18 @@ const configurations = (systems: readonly System[]): Readonly<Record<string, obj
   Object.fromEntries(systems.map((system) => [system.name, configuration(system)]))
 
 /** Editors also accept the real names of settings, such as `cleanup.policy` under `kafka`. */
-function configuration({ about, config, knownSettings = [] }: System): object {
+function configuration(system: System): object {
+  const { about, config, knownSettings = [] } = system
   const schema = { description: about, ...toEditorSchema(config) }
+  for (const { path, value } of listRealDefaults(system))
+    Object.assign(partAt(schema, toSchemaPath(path)) ?? {}, { default: value })
   for (const { name, in: part, is, gather } of knownSettings) {
     const keys = partAt(schema, ["properties", part, "properties"]) as Record<string, object> | undefined
     if (keys && is && !gather) keys[name] ??= { description: `Sets ${is}` }
   }
   const unused = knownSettings.filter((one) => one.unused !== undefined && one.is === undefined)
   for (const [part, settings] of groupBy(unused, (one) => one.in)) {
-    const path = part.split(".").flatMap((key) => (key === "*" ? ["additionalProperties"] : ["properties", key]))
-    const section = partAt(schema, path) as { readonly properties?: object } | undefined
+    const section = partAt(schema, toSchemaPath(part.split("."))) as { readonly properties?: object } | undefined
     const names = settings.map(({ name }) => name).filter((name) => !Object.hasOwn(section?.properties ?? {}, name))
     const pattern = `^(${names.join("|").replaceAll(".", "\\.").replaceAll("*", ".+")})$`
     const description = "A setting of Kafka that this model does not use. The result names it."
@@ -72,6 +79,9 @@ function configuration({ about, config, knownSettings = [] }: System): object {
   }
   return schema
 }
+
+const toSchemaPath = (path: DataPath): DataPath =>
+  path.flatMap((key) => (key === "*" ? ["additionalProperties"] : ["properties", key]))
 
 /** The value of `model` decides what may stand under `config`. */
 function byModel(schema: z.ZodType, systems: readonly System[], definedIn: string): object {
@@ -89,14 +99,14 @@ function byModel(schema: z.ZodType, systems: readonly System[], definedIn: strin
   }
 }
 
-/** The files under `cluster` can take the place of `model`. */
+/** The files under `cluster` can take the place of `model`, and so can `extends`. */
 function withClusterKey(schema: object): object {
   const { properties, required } = schema as { readonly properties: object; readonly required: readonly string[] }
   return {
     ...schema,
     properties: { ...properties, cluster: toEditorSchema(clusterKeySchema) },
     required: required.filter((key) => key !== "model"),
-    if: { required: ["cluster"] },
+    if: { anyOf: [{ required: ["cluster"] }, { required: ["extends"] }] },
     else: { required: ["model"] },
   }
 }

@@ -3,23 +3,37 @@
  * `choice` has the rule values that cause it, and `mended` has those that fix a bug which the current release still
  * has. This file finds the listed bugs that a configuration really has, each with the overrides that would fix it.
  */
+import { existsSync } from "node:fs"
 import { join } from "node:path"
 import type { Property } from "../../engine/index.ts"
+import { cached } from "../../support/collections.ts"
+import { packageRoot } from "../../support/package-root.ts"
 import { inputError } from "../../support/problem.ts"
 import { partAt } from "../../support/validate.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
-import { type Bug, readBugEntry, readBugs, readOpenBugs } from "./bugs.ts"
+import { type Bug, readBugEntry, readCorpus, readOpenBugs } from "./bugs.ts"
 import { ruleChoices } from "./choices.ts"
 import { profileIn } from "./configuration.ts"
-import { listBugsOfProfile } from "./older-bugs.ts"
+import { readPackageRules } from "./history.ts"
+import { type Catalogue, findFixedIn, isListedFor, listBugsOfProfile } from "./older-bugs.ts"
 import { applyOverrides, type Override, parseOverrides } from "./overrides.ts"
-import { resolveProfile } from "./profiles.ts"
+import { type Profile, resolveProfile } from "./profiles.ts"
+import { listHistoryBugs, toCatalogueBug } from "./release-bugs.ts"
 import type { System } from "./system.ts"
 
 /** A known bug that the scenario treats as an expected failure, and that its configuration has. */
 export interface KnownBug extends Pick<Bug, "id" | "says" | "property" | "onlyStalls"> {
   /** The rule choices that remove it. */
   readonly correction: readonly Override[]
+  /** The next release with the fix that can run the same cluster, such as "Kafka 3.9.2". Absent if there is none. */
+  readonly fixedIn?: string | undefined
+}
+
+/** A system with a configuration, and the folder of the package. */
+export interface ConfiguredSystem {
+  readonly system: System
+  readonly config: unknown
+  readonly root?: string | undefined
 }
 
 /** The settings that fix some bugs. */
@@ -66,20 +80,42 @@ export function findFix({ choice, mended = {} }: Bug, system: System, config: un
 }
 
 /**
- * The bugs that a scenario lists, as far as its configuration has them. A fix never replaces a third value of its rule,
- * because it would then hide what that value breaks. `all` means those of the latest release, and `release` adds those of
- * the configuration's profile. Fails with BAD_SPEC where an id names no bug of this model.
+ * The known bugs that a configuration has because of its release. `quorate bugs --kafka RELEASE` lists each of them.
+ * Without a release, these are the bugs that the current rules still have.
+ */
+export function listKnownBugs(configured: ConfiguredSystem): readonly KnownBug[] {
+  const { system, config, root = packageRoot } = configured
+  const folder = join(root, "spec/bugs")
+  if (!existsSync(folder)) return []
+  const profile = findProfile(configured)
+  if (profile === undefined) return findPresentBugs(configured, readOpenBugs(folder))
+  return listBugsOfProfile({ system, config, profile, root }, readCatalogue(root), (some, entries) =>
+    findPresent(system, some, entries, profile),
+  )
+}
+
+const catalogues = new Map<string, Catalogue>()
+
+const readCatalogue = (root: string): Catalogue =>
+  cached(catalogues, root, () => {
+    const { bugs, outOfScope } = readCorpus(join(root, "spec/bugs"))
+    const ofRules = readPackageRules(root).flatMap(({ rule }) => listHistoryBugs(rule))
+    return { bugs, others: [...outOfScope.map(toCatalogueBug), ...ofRules] }
+  })
+
+/**
+ * The bugs that a scenario lists, as far as its configuration and its release have them. `all` means those of the latest
+ * release, and `release` means `listKnownBugs`. Fails with BAD_SPEC where an id names no bug of this model.
  */
 export function readKnownBugs(
   document: SpecDocument,
   ids: readonly string[] | "all" | "release",
-  { system, config, root }: { readonly system: System; readonly config: unknown; readonly root: string },
+  configured: ConfiguredSystem,
 ): readonly KnownBug[] {
-  const released = new Map(ruleChoices(system).map(({ id, values: [first] }) => [id, first]))
+  const { system, root = packageRoot } = configured
   const folder = join(root, "spec/bugs")
-  const foreignRule = ({ choice, mended }: Bug) =>
-    Object.keys({ ...choice, ...mended }).find((rule) => !released.has(rule))
-  const isOwn = (bug: Bug): boolean => foreignRule(bug) === undefined
+  if (ids === "release") return listKnownBugs(configured)
+  if (ids === "all") return findPresentBugs(configured, readOpenBugs(folder))
 
   function listed(id: string, index: number): Bug {
     const refuse = (says: string): Error =>
@@ -89,27 +125,60 @@ export function readKnownBugs(
     const entry = readBugEntry(id, folder)
     if (typeof entry === "string") throw refuse(entry)
     if ("outOfScope" in entry) throw refuse(`${entry.id} is not modelled, so no check can hit it. Remove it`)
-    const foreign = foreignRule(entry)
+    const foreign = findForeignRule(entry, system)
     if (foreign === undefined) return entry
     throw refuse(`${entry.id} is about ${foreign}, which the model ${system.name} does not have. Remove it`)
   }
 
-  const findPresent = (some: unknown, bugs: readonly Bug[]): readonly KnownBug[] =>
-    bugs.flatMap((bug) => {
-      const correction = findFix(bug, system, some).filter(({ path }) => {
-        const rule = path.join(".")
-        return partAt(some, path) === (bug.choice[rule] ?? released.get(rule))
-      })
-      const { id, says, property, onlyStalls } = bug
-      return correction.length === 0
-        ? []
-        : [{ id, says, property, ...(onlyStalls && { onlyStalls: true }), correction }]
-    })
+  return findPresentBugs(configured, [...new Map(ids.map(listed).map((bug) => [bug.id, bug])).values()])
+}
 
-  if (typeof ids !== "string")
-    return findPresent(config, [...new Map(ids.map(listed).map((bug) => [bug.id, bug])).values()])
-  const name = ids === "release" ? profileIn(system, config) : null
+/** Those of some bugs that a configuration and its release have. */
+export const findPresentBugs = (configured: ConfiguredSystem, bugs: readonly Bug[]): readonly KnownBug[] =>
+  bugs.length === 0
+    ? []
+    : findPresent(configured.system, configured.config, selectPossibleBugs(configured, bugs), findProfile(configured))
+
+/**
+ * Leaves out the bugs that a configuration's release does not have. A release can have the rules of a bug without the
+ * bug, because the feature came later. Such a bug counts only if the user has set one of its rules against the release.
+ */
+export function selectPossibleBugs(configured: ConfiguredSystem, bugs: readonly Bug[]): readonly Bug[] {
+  const { system } = configured
+  const profile = findProfile(configured)
+  if (profile === undefined) return bugs
+  const isSetByHand = ([rule, is]: [string, string]): boolean =>
+    is !== (profile.choices[rule]?.is ?? defaultsOf(system).get(rule))
+  return bugs.filter(
+    (bug) => isListedFor(toCatalogueBug(bug), system, profile) || Object.entries(bug.choice).some(isSetByHand),
+  )
+}
+
+function findProfile({ system, config, root = packageRoot }: ConfiguredSystem): Profile | undefined {
+  const name = profileIn(system, config)
   const named = name === null ? "" : resolveProfile(root, name, system)
-  if (typeof named === "string") return findPresent(config, readOpenBugs(folder).filter(isOwn))
-  return listBugsOfProfile({ system, config, profile: named.profile }, readBugs(folder).filter(isOwn), findPresent)
+  return typeof named === "string" ? undefined : named.profile
+}
+
+const defaults = new WeakMap<System, ReadonlyMap<string, string | undefined>>()
+
+const defaultsOf = (system: System): ReadonlyMap<string, string | undefined> =>
+  cached(defaults, system, () => new Map(ruleChoices(system).map(({ id, values: [first] }) => [id, first])))
+
+const findForeignRule = ({ choice, mended }: Bug, system: System): string | undefined =>
+  Object.keys({ ...choice, ...mended }).find((rule) => !defaultsOf(system).has(rule))
+
+/** A fix never replaces a third value of its rule, because it would then hide what that value breaks. */
+function findPresent(system: System, config: unknown, bugs: readonly Bug[], profile?: Profile): readonly KnownBug[] {
+  return bugs.flatMap((bug) => {
+    if (findForeignRule(bug, system) !== undefined) return []
+    const correction = findFix(bug, system, config).filter(({ path }) => {
+      const rule = path.join(".")
+      return partAt(config, path) === (bug.choice[rule] ?? defaultsOf(system).get(rule))
+    })
+    if (correction.length === 0) return []
+    const { id, says, property, onlyStalls } = bug
+    const fixedIn = findFixedIn(toCatalogueBug(bug), system, profile)
+    return [{ id, says, property, ...(onlyStalls && { onlyStalls: true }), correction, ...(fixedIn && { fixedIn }) }]
+  })
 }

@@ -188,7 +188,12 @@ class OverrideReader {
         some.length === at.length && typeof value === "number" ? text.slice(text.indexOf("=") + 1).trim() : undefined,
     }
     const shape = { type: "object", properties: { config: this.#shape } }
-    const { data, conflicts, defaults, given, notes } = normaliseDocument(document, shape, this.#settings)
+    const isReplaced = (shared: SharedDefault): boolean => covers(one, membersPath(shared).slice(0, -1))
+    // A section gets the default topics here, but their values only in the end, when no later override has set them.
+    const omitted = this.#defaults.flatMap((shared) =>
+      shared.members && isReplaced(shared) ? { ...shared, value: undefined } : [],
+    )
+    const { data, conflicts, defaults, given, notes } = normaliseDocument(document, shape, this.#settings, omitted)
     const [conflict] = conflicts
     if (conflict !== undefined) throw refusal(one, `${formatPath(conflict.path.slice(1))}: ${conflict.says}`)
     const meant = partAt(data, at)
@@ -198,8 +203,10 @@ class OverrideReader {
         one,
         `expected only keys of ${formatPath(path)}, found a setting of ${outside}; write --set before it`,
       )
-    const isReplaced = (shared: SharedDefault): boolean => covers(one, membersPath(shared).slice(0, -1))
-    this.#defaults = [...defaults, ...this.#defaults.filter((shared) => !isReplaced(shared))]
+    this.#defaults = [
+      ...defaults.filter(({ members }) => !members),
+      ...this.#defaults.filter((shared) => shared.members || !isReplaced(shared)),
+    ]
     if (one.setting === undefined) this.#given = [...this.#given.filter(({ at }) => !covers(one, at)), ...given]
     this.#notes.push(...notes)
     return { ...one, value: meant }
@@ -233,7 +240,7 @@ class OverrideReader {
   #applyShared(shared: Override, given: readonly Override[]): void {
     const above = membersPath(shared)
     if (partAt(this.#config, above) === undefined)
-      this.#apply({ text: shared.text, path: above, value: copyBuiltInMembers(this.#shape, above) })
+      this.#apply({ text: shared.text, path: above, value: copyBuiltInMembers(this.#shape, above, this.#defaults) })
     const all = listMemberPaths(shared, this.#config, this.#shape)
     const free = all.filter((path) => findSetter(given, path) === undefined)
     for (const path of free) this.#apply({ ...shared, path })

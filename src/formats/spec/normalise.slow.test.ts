@@ -38,10 +38,9 @@ describe("Kafka's own words are understood", () => {
     expect(topics.b).toMatchObject({ partitions: 2, replicationFactor: 2, minInsyncReplicas: 1 })
   })
 
-  test("for the topics that there are where a scenario names none", () => {
+  test("for the topic that there is where a scenario names none", () => {
     const { topics } = config(kafka("min.insync.replicas: 3")).kafka
-    expect(Object.values(topics).map((topic) => topic.minInsyncReplicas)).toEqual([3, 3])
-    expect(topics.payments?.partitions).toBe(2)
+    expect(topics).toEqual({ orders: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 3, exists: true } })
   })
 
   test.each([
@@ -140,8 +139,11 @@ describe("what cannot is refused with what to write instead", () => {
       's.yaml:5:5: config.kafka: expected a map of names to values, found "brokers:4"; write a space after the colon',
     ],
     [kafka("brokers = 4"), "write a colon and a space instead of ="],
-    [kafka("brokers: 2"), "expected at most 2, the number of brokers, found 3"],
-    [kafka("brokers: 2"), "That value is a default. To change it, write default.replication.factor under kafka"],
+    [`extends: recommended\n${kafka("brokers: 2")}`, "expected at most 2, the number of brokers, found 3"],
+    [
+      `extends: recommended\n${kafka("brokers: 2")}`,
+      "That value is a default. To change it, write default.replication.factor under kafka",
+    ],
     [kafka("topics: [orders, orders]"), "config.kafka.topics: expected a map of names to values, found a list"],
     ["config: { brokers: 4 }", "config.brokers: expected a known key, found brokers; did you mean kafka.brokers?"],
     ["config: { min.insync.replicas: 1 }", "found min.insync.replicas; write it under kafka"],
@@ -172,10 +174,10 @@ describe("--set", () => {
   test("takes Kafka's own words, for a topic, for all topics, and without the part that they belong to", () => {
     expect(topicsWith("kafka.topics.payments.min.insync.replicas=2").payments?.minInsyncReplicas).toBe(2)
     for (const set of ["kafka.min.insync.replicas=3", "min.insync.replicas=3"]) {
-      const { config: changed, notes } = read("", set)
+      const { config: changed, notes } = read(kafka("topics: [orders, payments]"), set)
       const { topics } = (changed as ClusterConfig).kafka
       expect(Object.values(topics).map((topic) => topic.minInsyncReplicas)).toEqual([3, 3])
-      expect(notes).toEqual([`--set ${set} is for all topics: orders, payments`, expect.stringMatching(/^Assumed/)])
+      expect(notes).toEqual([`--set ${set} is for all topics: orders, payments`, expect.stringMatching(/^Omitted/)])
     }
     expect(Object.keys(topicsWith("kafka.topics=[a]", "min.insync.replicas=1"))).toEqual(["a"])
   })
@@ -206,7 +208,7 @@ describe("the words of operators without ZooKeeper", () => {
     buildScenario(parseText("model: kraft\nabout: x\n", "s.yaml"), systems, [parseOverride(set)])
 
   test.each([
-    ["min.insync.replicas=2", { kafka: { topics: { payments: { minInsyncReplicas: 2 } } } }],
+    ["min.insync.replicas=2", { kafka: { topics: { orders: { minInsyncReplicas: 2 } } } }],
     ["unclean.leader.election.enable=true", { kafka: { uncleanElection: "on" } }],
     ["eligible.leader.replicas.version=0", { kraft: { eligibleLeaderReplicas: "off" } }],
   ])("%s is understood", (set, expected) => {

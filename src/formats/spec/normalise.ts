@@ -44,15 +44,16 @@ export interface NormalisedDocument extends SpecDocument {
 /**
  * Normalises a document that uses Kafka's own setting names or short forms: `min.insync.replicas`, `kafka.brokers: "3"`,
  * `topics: [orders]`. Only what can mean one thing is changed; the rest is left for the definition to reject. Errors are
- * still reported where they were written.
+ * still reported where they were written. `omitted` are the defaults for all topics that apply if the document has none.
  */
 export function normaliseDocument(
   document: SpecDocument,
   shape: SchemaShape,
   settings: readonly KnownSetting[],
+  omitted: readonly SharedDefault[] = [],
 ): NormalisedDocument {
   if (!isRecord(document.data)) return { ...document, conflicts: [], defaults: [], given: [], notes: [] }
-  return new Normaliser(document, shape, settings).document()
+  return new Normaliser(document, shape, settings).document(omitted)
 }
 
 /** A key with its value, and where it was written. */
@@ -97,20 +98,21 @@ class Normaliser {
     this.#settings = settings
   }
 
-  document(): NormalisedDocument {
+  document(omitted: readonly SharedDefault[]): NormalisedDocument {
     const data = this.#value(this.#written.data, [], []) as Fields
     // A value that another one can include comes last: `retries: 3` must see whether the producer is idempotent.
     const rank = ({ setting, entries }: AliasedSetting): number =>
       Number(setting.includedIn?.[String(translateValue(setting, entries[0]?.value))] !== undefined)
     for (const borrowed of this.#borrowed.toSorted((a, b) => rank(a) - rank(b))) this.#settle(data, borrowed)
-    const unused = this.#applyDefaults(data)
+    const all = [...this.#defaults, ...omitted.map((one) => ({ ...one, path: [top, ...one.path], from: [top] }))]
+    const unused = this.#applyDefaults(data, all).filter(({ members }) => members === undefined)
     return {
       file: this.#written.file,
       data,
       place: (path, part) => this.#written.place(this.#origin(path), part),
       typed: (path) => this.#written.typed(this.#origin(path)),
       conflicts: this.#conflicts,
-      defaults: this.#defaults.map(({ path, value }) => ({ path: path.slice(1), value })),
+      defaults: all.map(({ from: _, ...one }) => ({ ...one, path: one.path.slice(1) })),
       given: this.#given,
       notes: unused.map((one) => describeUnusedDefault(formatPath(one.from.slice(1)), one)),
     }
@@ -237,21 +239,23 @@ class Normaliser {
     else this.#compare(path, earlier, shared)
   }
 
-  /** Gives each default to the members for which the user wrote no value. Returns the defaults that no member uses. */
-  #applyDefaults(data: Fields): readonly (SharedDefault & Placed)[] {
+  /** Gives each member without a value the first default that applies. Returns the defaults that no member uses. */
+  #applyDefaults(data: Fields, defaults: readonly (SharedDefault & Placed)[]): readonly (SharedDefault & Placed)[] {
     // This comes first, because the values of built-in members must not count as the user's.
-    const written = this.#defaults
+    const written = defaults
       .flatMap((shared) => listMemberPaths(shared, data, this.#shape))
       .filter((path) => partAt(data, path) !== undefined)
     const unused: (SharedDefault & Placed)[] = []
-    for (const shared of this.#defaults) {
+    for (const shared of defaults) {
       const above = membersPath(shared)
+      if (isBlocked(data, above)) continue
       if (partAt(data, above) === undefined)
-        Object.assign(ensureFieldsAt(data, above), copyBuiltInMembers(this.#shape, above))
+        Object.assign(ensureFieldsAt(data, above), copyBuiltInMembers(this.#shape, above, defaults))
       const free = listMemberPaths(shared, data, this.#shape).filter(
         (path) => !written.some((one) => isDeepStrictEqual(one, path)),
       )
       if (free.length === 0) unused.push(shared)
+      written.push(...free)
       for (const path of free) {
         ensureFieldsAt(data, path.slice(0, -1))[String(path.at(-1))] = shared.value
         this.#origins.set(JSON.stringify(path), shared.from)

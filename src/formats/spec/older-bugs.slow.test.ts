@@ -22,6 +22,14 @@ test.each([
 test("an old rule without a bug entry is listed under the change that ended it, unless it is a setting", () => {
   const written = { model: "cluster", about: "x", config: { kafka: { profile: "0.10.2" } }, knownDefects: "release" }
   const { knownDefects } = buildScenario(createDocument(written, "s.yaml"), systems)
-  expect(knownDefects.find(({ id }) => id === "KIP-516")?.correction).toMatchObject([{ text: "kafka.topicIds=on" }])
+  expect(knownDefects.find(({ id }) => id === "KIP-516")?.correction[0]).toMatchObject({ text: "kafka.topicIds=on" })
   expect(collectFixes(knownDefects).map(({ text }) => text)).not.toContain("kafka.uncleanElection=off")
+})
+
+test("a fix also removes the bug that began with it, which is not named for the older release", () => {
+  const written = { model: "cluster", about: "x", config: { kafka: { profile: "2.0" } }, knownDefects: "release" }
+  const { knownDefects } = buildScenario(createDocument(written, "s.yaml"), systems)
+  const fixes = knownDefects.find(({ id }) => id === "KAFKA-6880")?.correction.map(({ path }) => path.join("."))
+  expect(fixes).toEqual(expect.arrayContaining(["kafka.truncation", "kafka.emptyEpochs"]))
+  expect(knownDefects.map(({ id }) => id)).not.toContain("KAFKA-10706")
 })

@@ -59,11 +59,11 @@ test.each([
 
 test("a note names the budgets that have no effect with or without transactions", () => {
   expect(read("kraft", "", "budgets.producerStarts=1").notes).toEqual([
-    expect.stringMatching(/^Assumed/),
+    expect.stringMatching(/^Omitted/),
     "No effect without transactions: budgets.producerStarts",
   ])
   expect(read("kraft", "", "transactional.id=x", "budgets.retentions=1").notes).toEqual([
-    expect.stringMatching(/^Assumed/),
+    expect.stringMatching(/^Omitted/),
     "No effect with transactions: budgets.retentions",
   ])
 })

@@ -2,9 +2,13 @@
  * Parses overrides, which are changes to a configuration in the form `path.to.key=value`, and applies them. The result
  * is validated by the same schema as a file, and each error names the override that has caused it.
  */
+
 import { QuorateError } from "../../support/errors.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import { type DataPath, formatPath } from "../../support/problem.ts"
+import { dropSecrets } from "../../support/secrets/drop.ts"
+import { findSecretsInWords, hidden, isSecretSetting } from "../../support/secrets/find.ts"
+import { rememberSecrets } from "../../support/secrets/known.ts"
 import { keysAt, type SchemaShape, shapeOf, shapesAt } from "../../support/shape.ts"
 import { type KeyHint, partAt, type ValidationResult, validateData } from "../../support/validate.ts"
 import { parseText } from "../../support/yaml/document.ts"
@@ -42,12 +46,13 @@ const longestPath = 400
 
 /**
  * Parses a configuration override in the form that `--set` takes. The value is YAML, so it can be a number, a boolean or a
- * list.
+ * list. The value of a secret setting, which no model uses, is dropped.
  *
  * @example
  * readScenario("my.yaml", systems, { overrides: [parseOverride("kafka.brokers=5")] })
  */
 export function parseOverride(text: string): Override {
+  rememberSecrets(findSecretsInWords(["--set", text]).flat())
   const equals = text.indexOf("=")
   const keys = text.slice(0, equals).split(".")
   if (equals < 1 || keys.some((key) => key.trim() === ""))
@@ -61,7 +66,10 @@ export function parseOverride(text: string): Override {
   }
   const path = keys.map((key) => key.trim())
   const value = text.slice(equals + 1).trim()
-  return { text, path, value: value === "" ? "" : parseText(value, `--set ${text.slice(0, equals)}`).data }
+  if (isSecretSetting(formatPath(path))) return toOverride(path, hidden)
+  const data = value === "" ? "" : parseText(value, `--set ${text.slice(0, equals)}`).data
+  const dropped = dropSecrets(data, path.length > 2 ? formatPath(path) : "")
+  return JSON.stringify(dropped) === JSON.stringify(data) ? { text, path, value: data } : toOverride(path, dropped)
 }
 
 /** The same of several, from the paths and their values. */

@@ -17,11 +17,12 @@ import { listProfileOverrides, profileIn, profilePath } from "./configuration.ts
 import { collectFacts, combineSettings, type GivenSetting, listUnused } from "./given-settings.ts"
 import { newKeyHints } from "./known-settings.ts"
 import { findUnsupportedFeatures } from "./newer-features.ts"
-import { type NormalisedDocument, normaliseDocument } from "./normalise.ts"
+import type { NormalisedDocument } from "./normalise.ts"
 import { isSwitchedOff } from "./optional-part.ts"
 import { otherBudgets } from "./other-budgets.ts"
 import { plainConfig, plainSchemas } from "./plain-config.ts"
 import { resolveProfile } from "./profiles.ts"
+import { normaliseCluster } from "./resolve-cluster.ts"
 import type { System } from "./system.ts"
 
 /**
@@ -56,19 +57,20 @@ export function profiledConfig<Schema extends z.ZodType>(schema: Schema, systems
   return profiled as Schema
 }
 
-function normaliseConfig({ name, config: schema, knownSettings = [] }: System, config: unknown): NormalisedDocument {
-  const shape = { type: "object", properties: { config: shapeOf(schema) } }
-  return normaliseDocument(createDocument({ config }, name), shape, knownSettings)
-}
+const normaliseConfig = (system: System, config: unknown): NormalisedDocument =>
+  normaliseCluster(createDocument({ config }, system.name), system, "kafka")
 
-/** The input with what follows from several settings together. */
+/** The input with Kafka's defaults, and with what follows from several settings together. */
 function withCombined(system: System, written: unknown, given: readonly GivenSetting[]): unknown {
-  if (!given.some(({ setting }) => setting?.combine)) return written
   const { data: config } = plainConfig(system.config).safeParse(written)
   if (config === undefined) return written
   const name = profileIn(system, config)
   const named = name === null ? "" : resolveProfile(packageRoot, name, system)
-  const facts = collectFacts(config, { given, profile: typeof named === "string" ? undefined : named.profile })
+  const facts = collectFacts(config, {
+    given,
+    omitted: "kafka",
+    profile: typeof named === "string" ? undefined : named.profile,
+  })
   return combineSettings(system, facts).overrides.reduce<unknown>(
     (data, { path, value }) => withValue(data, path, value),
     written,

@@ -1,7 +1,7 @@
 /**
  * A profile makes a model behave like one release, such as `kafka-2.0`. Its file in `spec/profiles` has little more
  * than the version. Its rule choices are computed from the `history` of each rule in `spec/rules`, which says in which
- * releases the rule had another value. A release without a profile of its own uses the last profile before it.
+ * releases the rule had another value. So a release needs no file: it gets a profile with exactly its own rules.
  */
 import { existsSync, readdirSync } from "node:fs"
 import { join } from "node:path"
@@ -15,7 +15,7 @@ import { type ChoiceHistories, findFormerBehaviour, readHistories, readUnchecked
 import { parseReleaseName } from "./release-names.ts"
 import type { FormerBehaviour } from "./rules.ts"
 import type { System } from "./system.ts"
-import { compareVersions, versionSchema } from "./versions.ts"
+import { compareVersions, releaseLineOf, versionSchema } from "./versions.ts"
 
 const systemName = z.string().min(1)
 
@@ -36,7 +36,7 @@ export const profileSchema = z.strictObject({
 export interface Profile extends Omit<z.infer<typeof profileSchema>, "system"> {
   readonly system: string
   /** By choice, in the order of the configuration: what the version did differently, and what ended that. */
-  readonly choices: Readonly<Record<string, Omit<FormerBehaviour, "from">>>
+  readonly choices: Readonly<Record<string, Omit<FormerBehaviour, "from" | "bug">>>
 }
 
 const folder = "spec/profiles"
@@ -70,15 +70,15 @@ export const readProfilesOf = (root: string, system: System): readonly Profile[]
     buildProfile(readProfileFile(root, name), system, readUncheckedHistories(root)),
   )
 
-/** A profile that a configuration names, with a note if the profile is of another release than the one given. */
+/** A profile that a configuration names, with a note if the given text needed an interpretation. */
 export interface ResolvedProfile {
   readonly profile: Profile
   readonly note?: string
 }
 
 /**
- * The profile that a text means to a system: one by its name, or by a release such as `2.8`, which behaves as the last
- * profile at or before it. Returns an error message if there is none.
+ * The profile that a text means to a system: one by its name, or that of a release such as `2.8.2`. A release line
+ * means its first release, unless a profile has that name. Returns an error message if there is none.
  */
 export function resolveProfile(root: string, given: string, system: System): ResolvedProfile | string {
   const named = listProfileNames(root).includes(given) ? readProfileFile(root, given) : undefined
@@ -99,7 +99,7 @@ export function resolveProfile(root: string, given: string, system: System): Res
   const exact = all.find(({ name }) => name === `${ofSystem}-${version}`)
   const found =
     exact === undefined
-      ? findProfileAtRelease(version, note ? version : given, all, system, readUncheckedHistories(root))
+      ? deriveProfile(root, { product: ofSystem, version, given: note ? version : given }, all, system)
       : { profile: exact }
   if (note === undefined) return found
   return typeof found === "string"
@@ -107,33 +107,41 @@ export function resolveProfile(root: string, given: string, system: System): Res
     : { ...found, note: [note, found.note ?? []].flat().join(". ") }
 }
 
-/** The last profile at or before a release, if the release is one of the system. */
-function findProfileAtRelease(
-  version: string,
-  given: string,
+/** The profile of a release, if the release is one of the system. `all` are the system's profiles that have a file. */
+function deriveProfile(
+  root: string,
+  { product, version, given }: { readonly product: string; readonly version: string; readonly given: string },
   all: readonly Profile[],
   system: System,
-  histories: ChoiceHistories,
 ): ResolvedProfile | string {
   const { startsWith, endsWith } = system
   if (endsWith !== undefined && compareVersions(version, endsWith.version) >= 0)
     return `expected a release before ${endsWith.version}, found ${given}: ${endsWith.because}. The newest profile is ${all.at(-1)?.name}`
-  const profile = all.findLast((one) => compareVersions(one.version, version) <= 0)
-  if (profile === undefined) {
+  const before = all.findLast((one) => compareVersions(one.version, version) <= 0)
+  if (before === undefined) {
     const why = startsWith === undefined ? "; the" : `: ${startsWith.because}. The`
     return `expected a release from ${all[0]?.version} on, found ${given}${why} first profile is ${all[0]?.name}`
   }
-  if (compareVersions(profile.version, version) === 0) return { profile }
-  const lacking = describeLackingRules(profile, choicesAt(version, system, histories))
-  return { profile, note: `${given} behaves as ${profile.name}, the last profile at or before it${lacking}` }
-}
-
-/** A pass with a profile says nothing about a bug that began between that profile and the release. */
-function describeLackingRules({ choices }: Profile, ofRelease: Profile["choices"]): string {
-  const lacking = Object.entries(ofRelease)
-    .filter(([id]) => !(id in choices))
-    .map(([id, { is, see }]) => `${id}=${is} (${see})`)
-  return lacking.length === 0 ? "" : `. That profile lacks these rules of the release: ${lacking.join(", ")}`
+  if (compareVersions(before.version, version) === 0) return { profile: before }
+  const full = [...version.split("."), "0", "0"].slice(0, Math.max(3, version.split(".").length)).join(".")
+  // A file that is written for other systems still gives the release its name.
+  const file = listProfileNames(root)
+    .filter((name) => name.startsWith(`${product}-`))
+    .map((name) => readProfileFile(root, name).profile)
+    .find((one) => compareVersions(one.version, version) === 0)
+  const profile: Profile = {
+    ...(file ?? {
+      name: `${product}-${full}`,
+      version: full,
+      about: "Its rules follow from the history of each rule.",
+    }),
+    system: system.name,
+    choices: choicesAt(version, system, readUncheckedHistories(root)),
+  }
+  const isNewer = before === all.at(-1) && compareVersions(releaseLineOf(version), before.version) > 0
+  return isNewer
+    ? { profile, note: `${given} is newer than the releases that Quorate knows, so it has the rules of ${before.name}` }
+    : { profile }
 }
 
 /** The message for a name that no profile has: the nearest name, and all valid ones. */
@@ -174,7 +182,7 @@ const choicesAt = (version: string, system: System, histories: ChoiceHistories):
     profileChoices(system).flatMap(({ id }) => {
       const former = findFormerBehaviour(histories.get(id) ?? [], version)
       if (former === undefined) return []
-      const { from: _, ...rest } = former
+      const { from: _from, bug: _bug, ...rest } = former
       return [[id, rest] as const]
     }),
   )

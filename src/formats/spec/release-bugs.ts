@@ -4,11 +4,12 @@
  * that it cannot show the bug.
  */
 import { join } from "node:path"
-import { type AffectedReleases, hasBug, parseAffected } from "./affected.ts"
+import { groupBy } from "../../support/collections.ts"
+import { type AffectedReleases, hasBug, listFixes, parseAffected } from "./affected.ts"
 import { type EvidenceKind, findEvidenceKind } from "./bug-evidence.ts"
 import type { Bug, OutOfScopeBug } from "./bugs.ts"
 import { worstFirst } from "./impact.ts"
-import { hiddenBy, readRules, type SpecRule } from "./rules.ts"
+import { type FormerBehaviour, hiddenBy, readRules, type SpecRule } from "./rules.ts"
 import { compareVersions } from "./versions.ts"
 
 export type ReleaseMode = "kraft" | "zookeeper"
@@ -48,41 +49,56 @@ export function toCatalogueBug(entry: Bug | OutOfScopeBug): CatalogueBug {
   }
 }
 
-/** The bugs and reports that a rule hides, and the tickets that changed it. */
-export function listMentionedBugs(rule: SpecRule): readonly CatalogueBug[] {
-  const part = rule.id.split(".")[0]
-  const common = {
-    system: part === "zookeeper" || part === "kraft" ? part : "kafka",
-    rule: rule.id,
-    isPredicted: false,
-  } as const
-  const hidden = hiddenBy(rule).map(({ see, says, from, until, backports = [], system }): CatalogueBug => {
-    const fixed = until === undefined ? [] : [...backports, until]
-    return {
-      ...common,
-      id: see,
-      says,
-      releases: (from ?? until) === undefined ? undefined : { from, fixed },
-      affected: from ? `from ${from}` : until && `before ${until}`,
-      fixed: fixed.join(", ") || undefined,
-      ...(system === "cluster" && { needs: ["zookeeper"] }),
-    }
-  })
-  const changes = (rule.history ?? []).map(
-    ({ see }): CatalogueBug => ({
-      ...common,
-      id: see,
-      says: `It is about this rule: ${rule.says}`,
-      releases: undefined,
-    }),
-  )
-  return [...hidden, ...changes]
+function describeMention({ id }: SpecRule): Pick<CatalogueBug, "system" | "rule" | "isPredicted"> {
+  const [part] = id.split(".")
+  return { system: part === "zookeeper" || part === "kraft" ? part : "kafka", rule: id, isPredicted: false }
 }
 
-/** The same for some rules of the package, in the order of their ids. */
+type Span = Pick<FormerBehaviour, "from" | "until" | "backports">
+
+const fixesOf = ({ until, backports = [] }: Span): string[] => (until === undefined ? [] : [...backports, until])
+
+function describeSpans(spans: readonly Span[]): Pick<CatalogueBug, "releases" | "affected" | "fixed"> {
+  const bounded = spans.filter(({ from, until }) => (from ?? until) !== undefined)
+  const ranges = bounded.map((span) => ({ from: span.from, fixed: fixesOf(span) }))
+  return {
+    releases: ranges.length > 1 ? ranges : ranges[0],
+    affected: bounded.map(({ from, until }) => (from ? `from ${from}` : `before ${until}`)).join(", and ") || undefined,
+    fixed: bounded.flatMap(fixesOf).join(", ") || undefined,
+  }
+}
+
+const listHiddenBugs = (rule: SpecRule): readonly CatalogueBug[] =>
+  hiddenBy(rule).map((hidden) => ({
+    ...describeMention(rule),
+    id: hidden.see,
+    says: hidden.says,
+    ...describeSpans([hidden]),
+    ...(hidden.system === "cluster" && { needs: ["zookeeper"] }),
+  }))
+
+/** The older behaviours of a rule that are bugs, and that have no entry. */
+export const listHistoryBugs = (rule: SpecRule): readonly CatalogueBug[] =>
+  [...groupBy(rule.history ?? [], ({ see }) => see)].flatMap(([id, spans]) => {
+    const bug = spans.find((one) => one.bug)?.bug
+    return bug === undefined ? [] : [{ ...describeMention(rule), id, ...bug, ...describeSpans(spans) }]
+  })
+
+/** The bugs and reports that a rule hides, and the tickets that changed it. */
+export const listMentionedBugs = (rule: SpecRule): readonly CatalogueBug[] => [
+  ...listHiddenBugs(rule),
+  ...(rule.history ?? []).map(({ see }) => ({
+    ...describeMention(rule),
+    id: see,
+    says: `It is about this rule: ${rule.says}`,
+    releases: undefined,
+  })),
+]
+
+/** The bugs that some rules of the package hide, in the order of their ids. */
 export function readMentionedBugs(root: string, ids: readonly string[]): readonly CatalogueBug[] {
   const rules = new Map(readRules(join(root, "spec/rules")).map((rule) => [rule.id, rule]))
-  return ids.flatMap((id) => rules.get(id) ?? []).flatMap(listMentionedBugs)
+  return ids.flatMap((id) => rules.get(id) ?? []).flatMap(listHiddenBugs)
 }
 
 /** The only mode of Kafka that has a bug, if the other one does not. */
@@ -100,6 +116,21 @@ export function affects(bug: CatalogueBug, { product, version, mode }: ProductRe
   const own = modeOf(bug)
   if (own !== undefined && (!modesIn(version).includes(own) || (mode ?? own) !== own)) return false
   return compareVersions(version, since) >= 0 && hasBug(releases, version)
+}
+
+export const productNames = { kafka: "Kafka", zookeeper: "ZooKeeper" } as const
+
+/** The next release that fixes a bug, and that can run the same cluster. So Kafka 4 fixes nothing for ZooKeeper mode. */
+export function findUpgrade(bug: CatalogueBug, { product, version, mode }: ProductRelease): string | undefined {
+  const { releases = "none" } = bug
+  const needed = mode ?? modeOf(bug)
+  const fix = listFixes(releases).find(
+    (one) =>
+      compareVersions(one, version) > 0 &&
+      !hasBug(releases, one) &&
+      (needed !== "zookeeper" || modesIn(one).includes(needed)),
+  )
+  return fix && `${productNames[product]} ${fix}`
 }
 
 const rank = ({ harm }: CatalogueBug): number => (harm === undefined ? worstFirst.length : worstFirst.indexOf(harm))

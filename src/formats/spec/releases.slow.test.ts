@@ -63,27 +63,37 @@ describe("a release", () => {
     )
 
   test.each([
-    ["cluster", "2.8", "kafka-2.7", true],
-    ["cluster", "kafka-2.8", "kafka-2.7", true],
-    ["cluster", "Kafka 2.8", "kafka-2.7", true],
-    ["cluster", "v3.5.1", "kafka-3.3", true],
-    ["cluster", "3.7.1", "kafka-3.7", true],
-    ["cluster", "3.8", "kafka-3.8", false],
-    ["cluster", "3.9.2", "kafka-3.9.2", false],
-    ["cluster", "2.7", "kafka-2.7", false],
-    ["cluster", "0.10", "kafka-0.10", false],
-    ["cluster", "kafka-2.0", "kafka-2.0", false],
-    ["cluster", "kafka-3.5", "kafka-3.3", true],
-    ["kraft", "kafka-3.5", "kafka-3.5", false],
-    ["kraft", "4.1.2", "kafka-4.1.1", true],
-    ["kraft", "kafka-4.4", "kafka-4.4", false],
-    ["zookeeper", "zookeeper-3.8.1", "zookeeper-3.8.0", true],
-    ["zookeeper", "3.8", "zookeeper-3.8.0", false],
-  ])("of %s: %s takes %s", (model, given, name, isNoted) => {
+    ["cluster", "2.8", "kafka-2.8.0"],
+    ["cluster", "kafka-2.8", "kafka-2.8.0"],
+    ["cluster", "Kafka 2.8", "kafka-2.8.0"],
+    ["cluster", "v3.5.1", "kafka-3.5.1"],
+    ["cluster", "3.7.1", "kafka-3.7.1"],
+    ["cluster", "3.8.0", "kafka-3.8"],
+    ["cluster", "3.9.2", "kafka-3.9.2"],
+    ["cluster", "2.7", "kafka-2.7"],
+    ["cluster", "0.10", "kafka-0.10"],
+    ["cluster", "0.10.2.1", "kafka-0.10.2.1"],
+    ["cluster", "kafka-2.0", "kafka-2.0"],
+    ["cluster", "kafka-3.5", "kafka-3.5"],
+    ["kraft", "kafka-3.5", "kafka-3.5"],
+    ["kraft", "4.1.2", "kafka-4.1.2"],
+    ["kraft", "kafka-4.4", "kafka-4.4"],
+    ["zookeeper", "zookeeper-3.8.1", "zookeeper-3.8.1"],
+    ["zookeeper", "3.8", "zookeeper-3.8.0"],
+  ])("of %s: %s takes %s", (model, given, name) => {
     const { system, config, notes } = configured(model, given)
     expect(profileIn(system, config)).toBe(name)
-    expect(notes.filter((note) => !note.startsWith("Assumed"))).toEqual(
-      isNoted ? [expect.stringContaining(`${given} behaves as ${name}, the last profile at or before it`)] : [],
+    expect(notes.filter((note) => note.includes(name))).toEqual([])
+  })
+
+  test("has the fixes of its own patch level", () => {
+    expect(configured("cluster", "2.0.0").config).toMatchObject({ kafka: { isrExpansion: "highWatermark" } })
+    expect(configured("cluster", "2.0.1").config).not.toMatchObject({ kafka: { isrExpansion: "highWatermark" } })
+  })
+
+  test("that is newer than all known ones says so", () => {
+    expect(configured("kraft", "4.9").notes).toContain(
+      "4.9 is newer than the releases that Quorate knows, so it has the rules of kafka-4.4",
     )
   })
 

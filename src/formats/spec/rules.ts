@@ -10,6 +10,7 @@ import { QuorateError } from "../../support/errors.ts"
 import { inputError } from "../../support/problem.ts"
 import { checkDocument } from "../../support/validate.ts"
 import { readDocument, type SpecDocument } from "../../support/yaml/document.ts"
+import { impact } from "./impact.ts"
 import { versionSchema } from "./versions.ts"
 
 const code = z.strictObject({
@@ -39,10 +40,21 @@ const formerSchema = z.strictObject({
     .meta({ description: "The first release that did this; left out if the oldest version did." }),
   until: versionSchema.optional().meta({
     description:
-      "The first release that does it differently; left out if there is none. If a line changed in the middle, this is the first release of the next line, unless a profile names a later release of that line.",
+      "The first release that does it differently, in the newest line that got the change; left out if there is none.",
   }),
   backports,
   see: z.string().min(1).meta({ description: "The issue, proposal or commit that changed it." }),
+  bug: z
+    .strictObject({
+      says: z.string().min(1).meta({ description: "What goes wrong, in one sentence." }),
+      harm: impact.harm,
+      needs: impact.needs,
+    })
+    .optional()
+    .meta({
+      description:
+        "Set if this behaviour is a bug without an entry in spec/bugs. `quorate bugs` lists it under `see` for these releases.",
+    }),
 })
 
 export type FormerBehaviour = z.infer<typeof formerSchema>

@@ -1,7 +1,9 @@
 import * as z from "zod"
 import { seedRange, strategies } from "../../engine/index.ts"
-import { allowedLossesSchema } from "./allowed-losses.ts"
+import { formatKeySchema } from "../stored/formats.ts"
+import { acceptanceFields } from "./allowed-losses.ts"
 import { reportSchema } from "./report.ts"
+import { extendsSchema } from "./resolve-cluster.ts"
 import { tracesMaySetSchema } from "./traces-may-set.ts"
 import { varySchema } from "./variations.ts"
 
@@ -27,25 +29,26 @@ export const runSchema = z.strictObject({
   maxStates: z.int().min(1).optional().meta({ description: "Exhaustive: maximum number of distinct states." }),
 })
 
-/** The format of a scenario file. The system defines the keys under `config`. */
+/** The keys of a scenario. The system defines the keys under `config`. */
 export const scenarioSchema = z.strictObject({
   model: z.string().min(1).meta({ description: "The system: a name that `quorate list` shows." }),
+  extends: extendsSchema.optional(),
   about: z.string().min(1).meta({ description: "What the scenario is for, in a sentence." }),
-  config: z.looseObject({}).optional().meta({ description: "What differs from the system's defaults." }),
+  config: z
+    .looseObject({})
+    .optional()
+    .meta({ description: "The cluster. An omitted setting of Kafka has the default of its release." }),
   otherBudgets: z.int().min(0).max(100).optional().meta({
     description:
       "The budget of every fault and request that `config.budgets` does not name; 0 switches them off. A budget that a later release adds stays at 0.",
   }),
   vary: varySchema.optional(),
   tracesMaySet: tracesMaySetSchema.optional(),
-  knownDefects: z
-    .union([z.enum(["all", "release"]), z.array(z.string().min(1))])
-    .optional()
-    .meta({
-      description:
-        "IDs of known bugs, `all` for those of the latest release, or `release` for those of the profile's release. A check reports any that it hits, and continues.",
-    }),
-  allowedLosses: allowedLossesSchema.optional(),
+  ...acceptanceFields,
+  failOn: z.array(z.string().min(1)).optional().meta({
+    description:
+      "IDs of known bugs, and keys of `allowedLosses`, that fail a check although a search tolerates them by default. This is for a scenario that exists to show them.",
+  }),
   properties: z
     .union([z.literal("all"), z.array(z.string())])
     .optional()
@@ -55,3 +58,6 @@ export const scenarioSchema = z.strictObject({
   report: reportSchema.optional().meta({ description: "A public report that the scenario reproduces." }),
   run: runSchema.optional().meta({ description: "How to run it; options on the command line win." }),
 })
+
+/** The format of a scenario file. */
+export const scenarioFileSchema = scenarioSchema.extend({ format: formatKeySchema("scenario") })

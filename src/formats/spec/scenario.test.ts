@@ -48,7 +48,7 @@ test.each([
   [
     "an unknown key",
     `${head}cofnig: {}`,
-    "s.yaml:3:1: cofnig: expected a known key, found cofnig; did you mean config? valid: model, about, config, otherBudgets, vary, tracesMaySet, knownDefects, allowedLosses, properties, report, run",
+    "s.yaml:3:1: cofnig: expected a known key, found cofnig; did you mean config?",
   ],
   [
     "an unknown key below",

@@ -4,8 +4,10 @@
  * which failures are expected (`knownDefects`, `allowedLosses`), and collects notes that tell the user how the file was
  * interpreted.
  */
+import { join } from "node:path"
 import type * as z from "zod"
 import { type Model, type Property, propertiesNamed } from "../../engine/index.ts"
+import type { Accepted } from "../../report/decide.ts"
 import { type ErrorCode, QuorateError } from "../../support/errors.ts"
 import { checkOptionNames } from "../../support/known-options.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
@@ -14,12 +16,20 @@ import { type InputProblem, inputError } from "../../support/problem.ts"
 import { type SchemaShape, shapeOf } from "../../support/shape.ts"
 import { checkDocument, partAt } from "../../support/validate.ts"
 import { readDocument, type SpecDocument } from "../../support/yaml/document.ts"
-import { type AllowedLosses, checkAllowedLosses, isUnbudgeted } from "./allowed-losses.ts"
+import { openStored } from "../stored/open.ts"
+import { type AllowedLosses, isUnbudgeted, readAccepted, readFailOn } from "./allowed-losses.ts"
+import { readBugEntry } from "./bugs.ts"
 import { findUserChoices, type UserChoices } from "./chosen.ts"
 import { type ClusterDocument, type ClusterSource, refuseClusterKey } from "./cluster-source.ts"
-import { notesOnUnreleased, profileIn, readConfiguration } from "./configuration.ts"
-import { collectFacts, describeAssumptions, hasRealName, listAssumptions } from "./given-settings.ts"
-import { collectFixes, isSetBy, type KnownBug, readKnownBugs } from "./known-bugs.ts"
+import { notesOnUnreleased } from "./configuration.ts"
+import {
+  type ConfiguredSystem,
+  collectFixes,
+  findPresentBugs,
+  isSetBy,
+  type KnownBug,
+  listKnownBugs,
+} from "./known-bugs.ts"
 import { newKeyHints } from "./known-settings.ts"
 import { customModelPrefix, lookUpSystem, withOrigin } from "./model-origin.ts"
 import { notesOnNoEffect } from "./no-effect.ts"
@@ -27,13 +37,24 @@ import { normaliseDocument } from "./normalise.ts"
 import { otherBudgets } from "./other-budgets.ts"
 import { applyOverrides, type Override } from "./overrides.ts"
 import { exceptionIn, listConditional, selectByNames, withConditionalForms, withOwnNames } from "./property-names.ts"
-import { type runSchema, scenarioSchema } from "./scenario-schema.ts"
+import { type Guess, resolveCluster, stateGuess, withImpliedModel } from "./resolve-cluster.ts"
+import { type runSchema, scenarioFileSchema } from "./scenario-schema.ts"
 import { propertiesByName, type System } from "./system.ts"
 import { readTracesMaySet } from "./traces-may-set.ts"
 import { hasEffectElsewhere, readVariations, toOverrides, type Variations } from "./variations.ts"
-import { isBundledScenario } from "./written-values.ts"
 
 export type RunSettings = z.infer<typeof runSchema>
+
+/** What a search of a scenario tolerates. */
+export interface Leniency {
+  /** `given` for other timings of a trace, whose faults the user has chosen. */
+  readonly faults: "given" | "search"
+  readonly accepted: Accepted
+  /** The known bugs and the keys of `allowedLosses` that fail it in any case. */
+  readonly failOn: readonly string[] | "all"
+  /** The properties that the user has named. They count as visible to clients. */
+  readonly named: readonly string[]
+}
 
 /** A scenario ready to run: the configuration is complete, the model is built, the properties are chosen. */
 export interface Scenario {
@@ -44,8 +65,10 @@ export interface Scenario {
   readonly config: unknown
   /** Notes on how the configuration was interpreted, such as which profile was used for a release. */
   readonly notes: readonly string[]
-  /** The notes among those that name the defaults which differ from Kafka's. */
+  /** The notes among those that are about omitted settings. */
   readonly assumed?: readonly string[]
+  /** An omitted setting that a check must try with other values too. */
+  readonly guess?: (Guess & { listOtherConfigs?(): readonly unknown[] }) | undefined
   /** Set if the configuration comes from the files of a real cluster. */
   readonly source?: ClusterSource | undefined
   readonly model: Model<object>
@@ -63,6 +86,16 @@ export interface Scenario {
   /** The rules and budgets that the user set explicitly. A check reports any that it did not exercise. */
   readonly chosen?: UserChoices
   readonly allowedLosses: AllowedLosses
+  /** The losses and the known bugs that the file accepts by name. */
+  readonly accepted?: Accepted
+  /** The known bugs and the keys of `allowedLosses` that fail a check, although a search tolerates them by default. */
+  readonly failOn?: readonly string[]
+  /** The values from `--set`. */
+  readonly overrides?: readonly Override[]
+  /** The folder of the package whose known bugs apply. */
+  readonly root?: string
+  /** Set by `check`, together with the known bugs of the release. */
+  readonly leniency?: Leniency
   readonly run: RunSettings
   /** These fields as they were read, so that `search` notices which of them a program has replaced. */
   readonly asRead?: Pick<Scenario, "config" | "model" | "properties" | "allProperties">
@@ -81,39 +114,33 @@ export function readScenario(
 
 /** The same for a document that was read already. */
 export function buildScenario(
-  given: ClusterDocument,
+  read: ClusterDocument,
   systems: readonly System[],
   overrides: readonly Override[] = [],
   root = packageRoot,
 ): Scenario {
+  const given = withImpliedModel(openStored(read, "scenario"))
   refuseClusterKey(given, "BAD_SPEC")
   const named = partAt(given.data, ["model"])
   const meant = lookUpSystem(systems, named)
   const shape = shapeFor(meant)
   const document = normaliseDocument(given, shape, meant?.knownSettings ?? [])
-  const written = checkDocument(document, scenarioSchema, { hint: newKeyHints(shape, meant) })
+  const written = checkDocument(document, scenarioFileSchema, { hint: newKeyHints(shape, meant) })
   const system = findSystem(document, systems, written.model)
   const implied = written.otherBudgets === undefined ? [] : otherBudgets(document, system, written.otherBudgets)
-  const configuration = readConfiguration(document, system, { overrides, implied, root })
-  const { config, notes, isChosen } = configuration
+  const configuration = resolveCluster(given, system, { overrides, implied, root })
+  const { config, notes, isChosen, assumed, guess } = configuration
   const { model, properties } = buildModelAndProperties(system, config, document)
   const { vary = {}, allowedLosses = {}, properties: names = "all" } = written
   const isAll = names === "all" || (names.length > 0 && names.every((name) => name === "all"))
   const propertyNames = isAll ? null : withOwnNames(names, system)
-  const variations = readVariations(document, vary, system, configuration)
-  const listed = readKnownBugs(document, written.knownDefects ?? [], { system, config, root })
+  const variations = readVariations(configuration.document, vary, system, configuration)
+  const accepted = readAccepted(document, { system, config, root, variations })
+  const listed = findAcceptedBugs([written.knownBugs, written.knownDefects], accepted, { system, config, root })
   const unexcusedDefects = listed.filter((bug) => isSetBy(bug, configuration.set))
   const knownDefects = listed.filter((bug) => !unexcusedDefects.includes(bug))
-  checkAllowedLosses(document, allowedLosses, system, config, variations)
   if (!isAll) checkPropertyNames(document, properties, names)
   const selected = selectByNames(system, config, listed, propertyNames)
-  const facts = collectFacts(config, configuration, variations.flat(2))
-  // A bundled scenario in the model's own terms explores the protocol, and stands for no particular cluster.
-  const isRealCluster =
-    !isBundledScenario(document.file, root) ||
-    configuration.given.some(hasRealName) ||
-    profileIn(system, configuration.written) !== null
-  const assumed = isRealCluster ? describeAssumptions(listAssumptions(system, facts)) : []
   return {
     file: document.file,
     about: written.about,
@@ -138,6 +165,14 @@ export function buildScenario(
       ...notesOnSeed(partAt(document.data, ["run", "seed"]), written.run?.seed),
     ],
     assumed,
+    guess: guess && {
+      ...guess,
+      listOtherConfigs: () =>
+        guess.values.slice(1).map((value) => {
+          const data = stateGuess(given.data, guess, value)
+          return resolveCluster({ ...given, data }, system, { overrides, implied, root }).config
+        }),
+    },
     model,
     properties: selected,
     allProperties: properties,
@@ -146,6 +181,10 @@ export function buildScenario(
     knownDefects,
     unexcusedDefects,
     allowedLosses,
+    accepted,
+    failOn: readFailOn(document, written.failOn ?? [], { system, config, root }),
+    overrides: configuration.set,
+    root,
     tracesMaySet: readTracesMaySet(document, written.tracesMaySet ?? [], system, configuration),
     chosen: findUserChoices(system, configuration, model, variations),
     run: written.run ?? {},
@@ -161,7 +200,7 @@ export function withConfig(scenario: Scenario, config: unknown, model = scenario
     scenario.properties.map(({ name }) => name),
   )
   const built = { config, model, properties, allProperties }
-  return { ...scenario, ...built, asRead: built }
+  return { ...scenario, ...built, asRead: built, guess: undefined }
 }
 
 /** A scenario that should pass: its known bugs are fixed, and no fault with an allowed loss happens. */
@@ -176,20 +215,24 @@ export function withoutExpectedFailures(scenario: Scenario): Scenario {
     : { ...withConfig(scenario, changed), knownDefects: [], allowedLosses: unbudgeted }
 }
 
-/** A scenario with no exemption for known bugs or allowed losses. */
-export const withoutExemptions = ({ knownDefects, unexcusedDefects = [], ...scenario }: Scenario): Scenario => ({
-  ...scenario,
-  knownDefects: [],
-  unexcusedDefects: [...knownDefects, ...unexcusedDefects],
-  allowedLosses: {},
-})
+/** The accepted bugs that a configuration has, in the order of their list. */
+function findAcceptedBugs(
+  lists: readonly (string | readonly string[] | undefined)[],
+  { bugs = [] }: Accepted,
+  configured: ConfiguredSystem & { readonly root: string },
+): readonly KnownBug[] {
+  if (lists.includes("release")) return listKnownBugs(configured)
+  const entries = bugs.map((id) => readBugEntry(id, join(configured.root, "spec/bugs")))
+  const modelled = entries.filter((entry) => typeof entry !== "string" && "document" in entry)
+  return findPresentBugs(configured, [...new Map(modelled.map((bug) => [bug.id, bug])).values()])
+}
 
 const notesOnSeed = (found: unknown, used: number | undefined): readonly string[] =>
   found === used ? [] : [`run.seed: ${found} has more than 32 bits, and gives the same runs as ${used}; write ${used}`]
 
 /** What may stand in a scenario of a system. */
 function shapeFor(system: System | undefined): SchemaShape {
-  const shape = shapeOf(scenarioSchema)
+  const shape = shapeOf(scenarioFileSchema)
   if (system === undefined) return shape
   return { ...shape, properties: { ...shape.properties, config: shapeOf(system.config) } }
 }

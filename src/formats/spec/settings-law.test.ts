@@ -210,9 +210,9 @@ test("a profile decides the rules that a section in --set leaves out", () => {
   )
 })
 
-test("a setting for all topics reaches the built-in topics of a section in --set", () => {
+test("a setting for all topics reaches the default topic of a section in --set", () => {
   const config = readTrace("kraft", {}, ["kafka={ brokers: 4 }", "min.insync.replicas=3"])
-  expect(config).toMatchObject({ kafka: { topics: { orders: { minInsyncReplicas: 3 }, payments: { partitions: 2 } } } })
+  expect(config).toMatchObject({ kafka: { topics: { orders: { replicationFactor: 1, minInsyncReplicas: 3 } } } })
 })
 
 test.each([

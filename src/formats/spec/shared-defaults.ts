@@ -1,21 +1,36 @@
 import { isRecord } from "../../support/collections.ts"
-import type { DataPath } from "../../support/problem.ts"
+import { type DataPath, formatPath } from "../../support/problem.ts"
 import { type SchemaShape, shapesAt } from "../../support/shape.ts"
 import { partAt } from "../../support/validate.ts"
+import type { KnownSetting, OmittedValues } from "./system.ts"
 
 /** A setting for all topics or all consumers, such as `min.insync.replicas`. It applies to each that has no value of its own. */
 export interface SharedDefault {
   /** The path in the configuration, with `*` for the name: `kafka.topics.*.minInsyncReplicas`. */
   readonly path: DataPath
   readonly value: unknown
+  /** Set if the user has not written it. It has the members of a configuration that names none. */
+  readonly members?: readonly string[]
 }
 
 /** The path of the map whose members share a default: `kafka.topics`. */
 export const membersPath = ({ path }: SharedDefault): DataPath => path.slice(0, path.indexOf("*"))
 
-/** The members that a configuration has if it names none, such as the topics `orders` and `payments`. */
-export const copyBuiltInMembers = (shape: SchemaShape, at: DataPath): unknown =>
-  structuredClone(shapesAt(shape, at)[0]?.default ?? {})
+/** The members of a configuration that names none. The schema has them for one with the model's own defaults. */
+export function copyBuiltInMembers(shape: SchemaShape, at: DataPath, defaults: readonly SharedDefault[]): unknown {
+  const { members } = defaults.find((one) => one.members && formatPath(membersPath(one)) === formatPath(at)) ?? {}
+  if (members === undefined) return structuredClone(shapesAt(shape, at)[0]?.default ?? {})
+  return Object.fromEntries(members.map((name) => [name, {}]))
+}
+
+/** The defaults for all topics that apply where a user writes none. */
+export const listOmittedDefaults = (
+  settings: readonly KnownSetting[],
+  omitted: OmittedValues,
+): readonly SharedDefault[] =>
+  settings.flatMap(({ is, shared }) =>
+    is && shared ? { path: is.split("."), value: shared.value(omitted), members: shared.members } : [],
+  )
 
 /** The path of a default in each member that has no key in its place. A member that is no map is left for validation to reject. */
 export function listMemberPaths(shared: SharedDefault, config: unknown, shape: SchemaShape): readonly DataPath[] {

@@ -4,10 +4,12 @@
  * connect a system to profiles, to Kafka's setting names and to the phases of `check`. The other types here describe
  * those fields, and what a user's module can add to a system.
  */
+
 import type * as z from "zod"
 import type { ModelExtension } from "../../engine/extend-model.ts"
 import { type Model, type Property, withParentProperties } from "../../engine/index.ts"
 import type { Step } from "../../engine/step.ts"
+import type { Cause } from "../../report/report.ts"
 import type { DataPath } from "../../support/problem.ts"
 import type { OwnSettings } from "./own-settings.ts"
 
@@ -35,8 +37,14 @@ export interface KnownSetting {
   readonly combine?: (facts: SettingFacts) => {
     readonly set?: Readonly<Record<string, unknown>>
     readonly notes?: readonly string[]
+    /** The omitted settings whose defaults allow a harm, by their real names. */
+    readonly weak?: Readonly<Record<string, unknown>>
   }
-  /** The value that the model has for this setting, if the user has left it open and the real default is another. */
+  /** For a setting of all topics: its value if it is omitted, and the topics if those are omitted too. */
+  readonly shared?: { value(omitted: OmittedValues): unknown; readonly members: readonly string[] }
+  /** The values that the real cluster may have if the setting is omitted, beginning with the default. */
+  readonly guess?: (facts: SettingFacts) => readonly unknown[]
+  /** The value that the model has for this setting, if the user has left it open and the model cannot use the real default. */
   readonly assume?: (facts: SettingFacts) => { readonly value: unknown; readonly inKafka: unknown } | undefined
   /** What it means here, or what to write instead. */
   readonly says: string
@@ -54,7 +62,12 @@ export interface SettingFacts {
   hasOwnKey(path: string): boolean
   /** Whether the release is older than this one. Without a profile, it is the latest. */
   isBefore(release: string): boolean
+  /** Whose defaults the omitted settings have. Undefined for the model's own, which stored files and the catalogue rely on. */
+  readonly omitted?: OmittedValues | undefined
 }
+
+/** The defaults of the stated release, or those of `extends: recommended`. */
+export type OmittedValues = "kafka" | "recommended"
 
 /** A setting or a budget that the real system has only since some release. */
 export interface NewerFeature {
@@ -86,6 +99,8 @@ export type Narrowing = (allowed: never, wanted: never, config: never) => unknow
 export interface TraceFitting {
   /** A trace is replayed only in a cluster that agrees with it in these settings. */
   readonly sizes: readonly string[]
+  /** Switches for steps that wait for a slow timer. A violation of safety without those steps is one with them too. */
+  readonly slowTimers?: readonly string[]
   /** The settings that a trace may restrict. */
   readonly narrowings: Readonly<Record<string, Narrowing>>
   /** Another model with some of the same rules. If a user replaces one of those, that model's traces are replayed too. */
@@ -164,6 +179,18 @@ export interface ModuleSource {
 /** Returns a property that tolerates what one fault type has cost in a run, and checks everything else. */
 export type NarrowExemption<S> = <Wider extends S>(property: Property<Wider>) => Property<Wider>
 
+/** What a search needs to know about the violations of a system, to decide its verdict. */
+export interface HarmRules<Config> {
+  /** Whether clients see a violation of this property. */
+  isVisible(property: string): boolean
+  /** The cause of what a fault costs, by its key of `allowedLosses`. */
+  causeOfFault(key: string, config: Config): Cause
+  /** By property or notice: the setting or the fault that violates or reaches it by design. */
+  listCausesByDesign(config: Config): Readonly<Record<string, Cause>>
+  /** The properties that no configuration guarantees. A search adds those whose cause would fail it. */
+  readonly lossProperties: readonly string[]
+}
+
 /** Defines a system that scenarios can name: its configuration schema, its model and its properties. */
 export interface SystemDefinition<Config, S extends object> {
   /** As in `model:` of a scenario: `cluster`, `zookeeper`. */
@@ -218,7 +245,7 @@ export interface SystemDefinition<Config, S extends object> {
    * exhaustive searches use it only when they look for such an outcome.
    */
   watched?(config: Config): Config
-  /** The notices that need that configuration. Without this list, any may. */
+  /** The notices and properties that need that configuration. Without this list, any may. */
   readonly watchedNotices?: readonly string[]
   /** The message groups that `prompt` can deliver immediately. A counterexample delivers as many that way as it can. */
   readonly promptGroups?: readonly string[]
@@ -236,6 +263,10 @@ export interface SystemDefinition<Config, S extends object> {
   conditional?(config: Config, rules?: unknown): readonly Property<S>[]
   /** By budget: what `affected` means under `allowedLosses`. */
   readonly exemptions?: Readonly<Record<string, NarrowExemption<S>>>
+  /** Without it, clients see every violation, and none is by design. */
+  readonly harms?: HarmRules<NoInfer<Config>>
+  /** Whether a property says something also without its precondition, which then only tells whether it is guaranteed. */
+  isOptional?(property: string): boolean
   /** What a configuration needs for a property to be among `properties`, if it needs anything: "a client". */
   needOf?(property: string): string | undefined
 }

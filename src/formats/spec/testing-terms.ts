@@ -20,12 +20,12 @@ export const testingTerms: readonly GlossaryEntry[] = [
   {
     term: "allowed outcome",
     also: ["notice"],
-    says: "Something bad that no property forbids, such as a lost record with acks=1. A check reports it and still passes.",
+    says: "Something bad that Kafka allows, such as a record that a consumer skips. A check reports it, and fails only if a weak setting has cost an acknowledged record.",
   },
   {
     term: "known bug",
     also: ["known defect", "expected failure"],
-    says: "A bug in a release that a scenario lists under `knownDefects`. A check that hits it reports it, applies its fix to the model, and continues.",
+    says: "A bug that a release has. A search that hits it applies its fix to the model, and continues. It fails if the bug harms clients, a later release fixes it, and `knownBugs` does not list it.",
   },
   {
     term: "trace",

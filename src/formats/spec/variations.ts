@@ -9,13 +9,13 @@ import { QuorateError } from "../../support/errors.ts"
 import { type DataPath, type InputProblem, inputError } from "../../support/problem.ts"
 import { partAt } from "../../support/validate.ts"
 import { findUnmetCondition } from "./conditions.ts"
-import type { ResolvedConfiguration } from "./configuration.ts"
 import { collectFacts, combineSettings, listUnused } from "./given-settings.ts"
 import { findUnsupportedFeatures } from "./newer-features.ts"
 import type { NormalisedDocument } from "./normalise.ts"
 import { describeContradiction, normaliseOverrides } from "./normalise-overrides.ts"
 import { OverrideError } from "./override-error.ts"
 import { applyOverrides, covers, type Override, toOverride } from "./overrides.ts"
+import type { ResolvedCluster } from "./resolve-cluster.ts"
 import type { System } from "./system.ts"
 
 /** The key `vary` of a scenario. */
@@ -49,7 +49,7 @@ export function readVariations(
   document: NormalisedDocument,
   vary: z.infer<typeof varySchema>,
   system: System,
-  { written, config, set, profile, defaults, given }: ResolvedConfiguration,
+  { written, config, set, profile, defaults, given, omitted }: ResolvedCluster,
 ): Variations {
   const problems: InputProblem[] = []
   // Each alternative is read twice. An error in the configuration as the file has it is the author's, and is reported.
@@ -75,9 +75,12 @@ export function readVariations(
     checkAsWritten(toOverrides(values), at)
     const result = attempt(() => {
       const { overrides, given: all } = normaliseOverrides(system, config, toOverrides(values), { defaults, given })
-      const changed = all.some(({ setting }) => setting?.combine) ? tryOverrides(system, config, overrides) : undefined
+      const changed = tryOverrides(system, config, overrides)
       if (changed === undefined) return overrides
-      return [...overrides, ...combineSettings(system, collectFacts(changed, { given: all, profile })).overrides]
+      return [
+        ...overrides,
+        ...combineSettings(system, collectFacts(changed, { given: all, profile, omitted })).overrides,
+      ]
     })
     return result instanceof QuorateError ? [] : [result]
   }

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { sameData, toCanonicalJson } from "../../engine/data.ts"
 import { collectDefaults, shapeOf } from "../../support/shape.ts"
+import { addedInFormat1 } from "../migrations/trace/added-keys.ts"
 import { isOptional } from "../spec/optional-part.ts"
 import {
   addedKeys,
@@ -13,7 +14,6 @@ import {
   readBaselineValues,
   toStoredForm,
 } from "./baseline.ts"
-import { addedInFormat1 } from "./format-1.ts"
 import { newestBaseline } from "./trace.ts"
 
 describe.each(systems)("the baseline of $name", (system) => {
@@ -53,7 +53,7 @@ describe.each(systems)("the baseline of $name", (system) => {
 test("frozen values never change", () => {
   const digest = (data: unknown): string => createHash("sha256").update(toCanonicalJson(data)).digest("hex").slice(0, 8)
   const frozen = Object.fromEntries(systems.map(({ name }) => [name, digest(readBaseline(name).frozen)]))
-  const advice = `Stored traces rest on "frozen" in ${baselineFile}, and on format-1.ts. Undo your change, and add a line under "later". Only a new model adds a digest here`
+  const advice = `Stored traces rest on "frozen" in ${baselineFile}, and on added-keys.ts. Undo your change, and add a line under "later". Only a new model adds a digest here`
   expect({ ...frozen, "format-1": digest(addedInFormat1) }, advice).toEqual({
     cluster: "107b4531",
     compaction: "fdba5578",

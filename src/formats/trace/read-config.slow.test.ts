@@ -45,8 +45,9 @@ const configs = systems.flatMap((system) => {
 describe("a trace written by hand means the same as a scenario", () => {
   test.each(configs)("%s, %s", (name, _, config) => {
     const trace = read(named(name), { config })
-    expect(trace.config).toEqual(scenario(named(name), config).config)
-    expect(trace.notes).toEqual([])
+    const { config: expected, assumed } = scenario(named(name), config)
+    expect(trace.config).toEqual(expected)
+    expect(trace.notes).toEqual(assumed)
   })
 
   test.each([
@@ -89,9 +90,11 @@ describe("a trace that we write", () => {
   })
 
   test("takes the rules of another profile if that is set", () => {
-    const { data } = read(cluster, { config: { kafka: { profile: "kafka-0.11" } } })
+    // A trace keeps its clients, whatever the defaults of the other release are.
+    const clients = { producer: "givesUp", acks: "all" }
+    const { data } = read(cluster, { config: { kafka: { ...clients, profile: "kafka-0.11" } } })
     const { config } = buildTrace(parseText(traceText(data), "t.yaml"), systems, [parseOverride("kafka.profile=3.9")])
-    expect(config).toEqual(scenario(cluster, { kafka: { profile: "3.9" } }).config)
+    expect(config).toEqual(scenario(cluster, { kafka: { ...clients, profile: "3.9" } }).config)
   })
 })
 
@@ -131,8 +134,13 @@ describe("a trace of format 1", () => {
 
   test("that has lost most keys is read as a scenario, with a note", () => {
     const data = { ...old(), config: { kafka: { truncation: "highWatermark" } } }
-    const notes = [expect.stringContaining("So its config is read as in a scenario")]
-    expect(read(cluster, data)).toMatchObject({ config: scenario(cluster, data.config).config, notes })
-    expect(read(cluster, { ...data, found: { by: "hand" } }).notes).toEqual([])
+    const { config, assumed = [] } = scenario(cluster, data.config)
+    const notes = [expect.stringContaining("So its config is read as in a scenario"), ...assumed]
+    expect(read(cluster, data)).toMatchObject({ config, notes })
+    expect(read(cluster, { ...data, found: { by: "hand" } }).notes).toEqual(assumed)
+  })
+
+  test("is the only one whose baseline is inferred", () => {
+    expect(read(cluster, { ...old(), format: "quorate-trace/2", steps: [] }).config).not.toMatchObject(former)
   })
 })

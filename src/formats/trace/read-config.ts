@@ -3,10 +3,13 @@
  * keys come from there, so a saved trace outlasts changes of the defaults. A hand-written trace without a baseline is
  * read like a scenario. Files of the first format name no baseline either, and are recognized by their many keys.
  */
+
 import { formatPath, inputError } from "../../support/problem.ts"
 import { collectDefaults, shapeOf, shapesAt } from "../../support/shape.ts"
+import { formatFirstNames } from "../../support/text.ts"
 import { partAt } from "../../support/validate.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
+import { inferBaseline } from "../migrations/trace/early-config.ts"
 import {
   listProfileOverrides,
   profileIn,
@@ -19,7 +22,9 @@ import { normaliseDocument } from "../spec/normalise.ts"
 import { isSwitchedOff } from "../spec/optional-part.ts"
 import { type Override, parseOverrides } from "../spec/overrides.ts"
 import { resolveProfile } from "../spec/profiles.ts"
+import { type Guess, type ResolvedCluster, resolveCluster } from "../spec/resolve-cluster.ts"
 import type { System } from "../spec/system.ts"
+import { formatName } from "../stored/formats.ts"
 import {
   addedKeys,
   fillDefaults,
@@ -44,20 +49,30 @@ interface TraceConfigOptions {
   readonly implied?: readonly Override[]
 }
 
-/** The configuration of a trace. `recorded` is the complete configuration without the overrides. */
+interface TraceConfig extends Pick<ResolvedConfiguration, "config" | "notes" | "isChosen">, GivenSettings {
+  readonly guess?: Guess | undefined
+  /** The complete configuration without the overrides. */
+  readonly recorded: unknown
+}
+
+/** The configuration of a trace. */
 export function readTraceConfig(
   given: SpecDocument,
   data: TraceData,
   system: System,
   { overrides, root, implied: byEvents = [] }: TraceConfigOptions,
-): Pick<ResolvedConfiguration, "config" | "notes" | "isChosen"> & GivenSettings & { readonly recorded: unknown } {
+): TraceConfig {
   const shape = { properties: { config: shapeOf(system.config) } }
   const meant = normaliseDocument({ ...given, data: { config: data.config ?? {} } }, shape, system.knownSettings ?? [])
   const written = partAt(meant.data, ["config"])
   const { baseline, note }: BaselineChoice =
     data.baseline === undefined
-      ? inferBaseline(written, data, system)
+      ? chooseUnnamedBaseline(written, data, system)
       : { baseline: checkBaselineName(data.baseline, given, system) }
+  if (baseline !== undefined && data.extends !== undefined) {
+    const says = "extends: expected it without a baseline, which has a value for every setting. Remove one of them"
+    throw inputError("BAD_TRACE", given.file, [{ ...given.place(["extends"], "key"), says }])
+  }
   const values = readBaselineValues(baseline ?? "none", system.name, written)
   const document = { ...meant, data: { config: fillDefaults(written, values) } }
   const implied = Object.entries(system.impliedBySteps ?? {})
@@ -67,25 +82,18 @@ export function readTraceConfig(
     root,
     implied: [...implied, ...byEvents],
     code: "BAD_TRACE",
-    isComplete: baseline !== undefined,
   } as const
-  const recorded = readConfiguration(document, system, how)
-  const {
-    config,
-    notes,
-    isChosen,
-    given: settings,
-    profile,
-    release,
-  } = overrides.length === 0 ? recorded : readConfiguration(document, system, { ...how, overrides })
+  const read = (set: readonly Override[]): ResolvedConfiguration & Partial<ResolvedCluster> =>
+    baseline === undefined
+      ? resolveCluster({ ...given, data }, system, { ...how, overrides: set })
+      : readConfiguration(document, system, { ...how, overrides: set, isComplete: true })
+  const recorded = read([])
+  const { config, notes, assumed = [], ...rest } = overrides.length === 0 ? recorded : read(overrides)
   const unapplied = data.baseline === undefined ? [] : notesOnProfile({ written, config }, system, root)
   return {
+    ...rest,
     config,
-    notes: [...(note === undefined ? [] : [note]), ...unapplied, ...notes],
-    isChosen,
-    given: settings,
-    profile,
-    release,
+    notes: [...(note === undefined ? [] : [note]), ...unapplied, ...notes, ...assumed],
     recorded: recorded.config,
   }
 }
@@ -109,9 +117,6 @@ function notesOnProfile(
   ]
 }
 
-const formatFirstNames = (names: readonly string[]): string =>
-  `${names.slice(0, 3).join(", ")}${names.length > 3 ? ` and ${names.length - 3} more` : ""}`
-
 /** The baseline of a system. A user's model has none, even if it has the name of one of ours. */
 function ownBaseline({ name, config }: System): TraceBaseline | undefined {
   const baseline = readBaseline(name)
@@ -130,24 +135,17 @@ function checkBaselineName(name: string, document: SpecDocument, system: System)
   throw inputError("BAD_TRACE", document.file, [{ ...document.place(["baseline"]), says: `baseline: ${says}` }])
 }
 
-/**
- * Tells a trace of format 1 from one that a person wrote, although neither names a baseline. Every version wrote all keys that it
- * had, and a person writes a few. In between, a file counts as format 1 if it has more than half of the keys.
- */
-function inferBaseline(written: unknown, { found }: TraceData, system: System): BaselineChoice {
+function chooseUnnamedBaseline(written: unknown, { format, found }: TraceData, system: System): BaselineChoice {
+  if (format === formatName("trace")) return {}
   const baseline = ownBaseline(system)
   const added = baseline === undefined ? {} : addedKeys(baseline)
   const all = baseline?.frozen ?? collectDefaults(shapeOf(system.config))
   const always = fixedPaths(all).filter((id) => !Object.hasOwn(added, id))
-  const missing = findMissingPaths(written, all).filter((id) => always.includes(id))
-  if (missing.length === 0) return { baseline: baseline === undefined ? "none" : "format-1" }
-  if (Object.keys(added).length === 0) return {}
-  if (missing.length * 2 < always.length) {
-    const note = `Read as a trace of an earlier version, although its config lacks ${formatFirstNames(missing)}. Keys that it lacks have their former values, whatever the profile. Add \`baseline: format-1\` to confirm that, or keep only the keys that a scenario would have.`
-    return { baseline: "format-1", note }
-  }
-  if (found === undefined || found.by === "hand") return {}
-  return {
-    note: "A search found this trace, but it has neither a baseline nor a complete config. So its config is read as in a scenario, with the current defaults. Remove `found` to confirm that, or add `baseline: format-1` for the values of earlier versions.",
-  }
+  return inferBaseline({
+    always,
+    missing: findMissingPaths(written, all).filter((id) => always.includes(id)),
+    hasBaseline: baseline !== undefined,
+    hasAddedKeys: Object.keys(added).length > 0,
+    isFoundBySearch: found !== undefined && found.by !== "hand",
+  })
 }

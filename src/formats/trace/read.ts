@@ -1,17 +1,21 @@
-import { type Model, noDeadlockIn, type Property } from "../../engine/index.ts"
+import { type Model, noDeadlockIn, type Property, type Step } from "../../engine/index.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { type InputProblem, inputError } from "../../support/problem.ts"
-import { checkDocument, partAt } from "../../support/validate.ts"
+import { checkDocument } from "../../support/validate.ts"
 import { readDocument, type SpecDocument } from "../../support/yaml/document.ts"
+import { upgradeSteps } from "../migrations/trace/former-steps.ts"
 import type { ClusterDocument, ClusterSource } from "../spec/cluster-source.ts"
 import { replacedRules } from "../spec/extension.ts"
 import { notesOnNoEffect } from "../spec/no-effect.ts"
 import type { Override } from "../spec/overrides.ts"
+import { type Guess, withImpliedModel } from "../spec/resolve-cluster.ts"
 import { buildModelAndProperties, findSystem } from "../spec/scenario.ts"
 import type { System } from "../spec/system.ts"
+import { findKind } from "../stored/file-kind.ts"
+import { readFormatNumber } from "../stored/open.ts"
 import { chooseBaseline } from "./baseline.ts"
-import { upgradeSteps } from "./former-steps.ts"
+import { judgeTrace } from "./judge.ts"
 import { checkRequiredModule } from "./module.ts"
 import { readTraceConfig } from "./read-config.ts"
 import { type TraceData, traceSchema } from "./trace.ts"
@@ -29,6 +33,8 @@ export interface Trace {
   readonly notes: readonly string[]
   /** Set if the configuration comes from the files of a real cluster. */
   readonly source?: ClusterSource | undefined
+  /** An omitted setting that a replay must try with other values too. */
+  readonly guess?: Guess | undefined
   readonly model: Model<object>
   readonly property: Property<object>
   /** The changes to the configuration of the trace. */
@@ -51,7 +57,7 @@ export function readTrace(
 }
 
 /** Whether a file is an incident, which lists events in place of steps. */
-export const listsEvents = ({ data }: SpecDocument): boolean => partAt(data, ["events"]) !== undefined
+export const listsEvents = ({ data }: SpecDocument): boolean => findKind(data) === "incident"
 
 /** The same for a document that has been read already. `implied` are the settings that the events of an incident need. */
 export function buildTrace(
@@ -65,10 +71,16 @@ export function buildTrace(
     const says = "events: expected steps here; only quorate replay and quorate check take an incident"
     throw inputError("BAD_TRACE", document.file, [{ ...document.place(["events"], "key"), says }])
   }
-  const written = checkDocument(document, traceSchema, { code: "BAD_TRACE" })
+  const isFormat1 = readFormatNumber(document, "trace") === 1
+  const written = checkDocument(withImpliedModel(document), traceSchema, { code: "BAD_TRACE" })
   const system = findSystem(document, systems, written.model, "BAD_TRACE")
-  const { config, notes, isChosen, recorded } = readTraceConfig(document, written, system, { overrides, root, implied })
-  const data = { ...written, baseline: chooseBaseline(system.name, recorded), config: recorded as TraceData["config"] }
+  const { config, notes, isChosen, recorded, guess } = readTraceConfig(document, written, system, {
+    overrides,
+    root,
+    implied,
+  })
+  const { format: _format, extends: _extends, ...keys } = written
+  const data = { ...keys, baseline: chooseBaseline(system.name, recorded), config: recorded as TraceData["config"] }
   const { model, properties } = buildModelAndProperties(system, config, document, "BAD_TRACE")
   checkRequiredModule(document, data, system, properties)
   const property = [...properties, noDeadlockIn(model)].find(({ name }) => name === data.property)
@@ -87,17 +99,21 @@ export function buildTrace(
     config,
     ...(document.source && { source: document.source }),
     notes: [...(document.source?.notes ?? []), ...notes, ...idle, ...replaced],
+    guess,
     model,
     property,
     overrides,
   }
-  const replace = system.formerSteps?.(recorded)
+  const replace = isFormat1 ? system.formerSteps?.(recorded) : undefined
   if (replace === undefined) return trace
   // Which steps the file stands for does not depend on overrides.
   const asRecorded =
     overrides.length === 0 ? trace : { ...trace, config: recorded, model: system.model(recorded), overrides: [] }
-  const upgrade = upgradeSteps(asRecorded, replace)
-  return { ...trace, data: { ...data, steps: upgrade.steps }, notes: [...trace.notes, ...upgrade.notes] }
+  const withSteps = (steps: readonly Step[]): TraceData => ({ ...data, steps: steps as TraceData["steps"] })
+  const upgrade = upgradeSteps(asRecorded.model, data.steps, replace, (steps) =>
+    ["violated", "reached"].includes(judgeTrace({ ...asRecorded, data: withSteps(steps) }).kind),
+  )
+  return { ...trace, data: withSteps(upgrade.steps), notes: [...trace.notes, ...upgrade.notes] }
 }
 
 function unknownProperty(document: SpecDocument, properties: readonly Property<object>[], found: string): InputProblem {

@@ -37,6 +37,7 @@ test("a trace tells its story to somebody who opens the file", () => {
     # The trace has 6 steps.
     # See it happen: quorate replay t.yaml
 
+    format: quorate-trace/2
     property: never-the-target
     says: The big jug never holds the target
     model: jugs
@@ -150,7 +151,7 @@ test.each([
   [
     "an unknown property",
     text.replace("property: never", "property: nevr"),
-    ["t.yaml:5:11: property: expected a known property", "did you mean never-the-target?"],
+    ["t.yaml:6:11: property: expected a known property", "did you mean never-the-target?"],
   ],
   [
     "an unknown action",

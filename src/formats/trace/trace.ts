@@ -1,5 +1,8 @@
 import * as z from "zod"
+import { acceptanceFields } from "../spec/allowed-losses.ts"
 import { reportSchema } from "../spec/report.ts"
+import { extendsSchema } from "../spec/resolve-cluster.ts"
+import { formatKeySchema } from "../stored/formats.ts"
 
 /** The baseline of the traces that this version writes. */
 export const newestBaseline = "defaults-2026"
@@ -52,6 +55,7 @@ const moduleSchema = z.strictObject({
 
 /** The format of a trace file, which replays without its scenario. */
 export const traceSchema = z.strictObject({
+  format: formatKeySchema("trace"),
   property: z.string().min(1).meta({ description: "The name of the property that the steps violate." }),
   says: z.string().optional().meta({ description: "That property in a sentence." }),
   model: z.string().min(1).meta({ description: "The system: a name that `quorate list` shows." }),
@@ -63,7 +67,9 @@ export const traceSchema = z.strictObject({
       "The frozen values that `config` builds on. Without a baseline, `config` means the same as in a scenario.",
     enum: baselineNames,
   }),
+  extends: extendsSchema.optional(),
   config: z.looseObject({}).optional().meta({ description: "What differs from the baseline." }),
+  ...acceptanceFields,
   found: foundSchema.optional(),
   where: z
     .looseObject({})
@@ -87,22 +93,26 @@ export const eventsMax = 1_000
 export const eventSchema = z.union([z.string().max(400), stepSchema])
 
 /** The format of an incident file, which lists only faults and requests. */
-export const incidentSchema = traceSchema.pick({ model: true, module: true, baseline: true, config: true }).extend({
-  about: z.string().optional().meta({ description: "What happened, in a sentence." }),
-  property: z.string().min(1).optional().meta({ description: "The one property to check. Default: all that apply." }),
-  failsCheck: z.boolean().optional().meta({ description: "Whether a test saved it because its own check failed." }),
-  leader: z
-    .union([z.int().min(0), z.record(z.string(), z.int().min(0))])
-    .optional()
-    .meta({ description: "The broker or ZooKeeper server that leads at the start, or a broker for each topic." }),
-  events: z
-    .array(z.union([eventSchema, z.array(eventSchema).min(1).max(eventsMax)]))
-    .min(1)
-    .max(eventsMax)
-    .meta({
-      description: "What happens, such as `crash 3`. The cluster settles after each item, but not within a list.",
-    }),
-})
+export const incidentSchema = traceSchema
+  .pick({ model: true, module: true, baseline: true, extends: true, config: true })
+  .extend({
+    format: formatKeySchema("incident"),
+    ...acceptanceFields,
+    about: z.string().optional().meta({ description: "What happened, in a sentence." }),
+    property: z.string().min(1).optional().meta({ description: "The one property to check. Default: all that apply." }),
+    failsCheck: z.boolean().optional().meta({ description: "Whether a test saved it because its own check failed." }),
+    leader: z
+      .union([z.int().min(0), z.record(z.string(), z.int().min(0))])
+      .optional()
+      .meta({ description: "The broker or ZooKeeper server that leads at the start, or a broker for each topic." }),
+    events: z
+      .array(z.union([eventSchema, z.array(eventSchema).min(1).max(eventsMax)]))
+      .min(1)
+      .max(eventsMax)
+      .meta({
+        description: "What happens, such as `crash 3`. The cluster settles after each item, but not within a list.",
+      }),
+  })
 
 /** A trace as data. In the results of `traceOf` and `readTrace`, `config` is complete. */
 export type TraceData = z.infer<typeof traceSchema>

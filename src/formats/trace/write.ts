@@ -7,6 +7,7 @@ import { QuorateError } from "../../support/errors.ts"
 import { describeFileError } from "../../support/file.ts"
 import { formatCount } from "../../support/text.ts"
 import { loadYaml } from "../../support/yaml/library.ts"
+import { formatName } from "../stored/formats.ts"
 import { diffConfig, readBaselineValues } from "./baseline.ts"
 import { replayArguments } from "./module.ts"
 import { baselineNames, type TraceData, traceSchema } from "./trace.ts"
@@ -38,7 +39,11 @@ export function traceText(
     `See it happen: ${replayWith}`,
   ]
   const comment = head.flatMap((text) => text.split("\n")).map((line) => `# ${line}\n`)
-  const stored: Readonly<Record<string, unknown>> = { ...trace, config: storedConfig(trace) }
+  const stored: Readonly<Record<string, unknown>> = {
+    ...trace,
+    format: formatName("trace"),
+    config: storedConfig(trace),
+  }
   const keys = Object.keys(traceSchema.shape).filter((key) => stored[key] !== undefined)
   const escaped = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`
   return [...comment, "\n", ...keys.map((key) => formatPart(key, stored[key]))].join("").replace(unprintable, escaped)

@@ -21,6 +21,7 @@ const words = [
 const characters = ["\u0007", "\r", "\u007f", "\u0085", "\u2028", "\ufeff"].map((character) => `a${character}b`)
 
 const traceOf = (texts: readonly string[]): TraceData => ({
+  format: "quorate-trace/2",
   property: "words",
   model: "words",
   config: Object.fromEntries(texts.map((text) => [text, text])),

@@ -2,6 +2,7 @@
 // prevented a loss, and the bugs of the release that the model cannot show.
 
 import type { CatalogueBug } from "../../formats/spec/release-bugs.ts"
+import { listIncidentFindings } from "../findings/of-incident.ts"
 import type { IncidentTrace } from "../load.ts"
 import { settledTiming } from "../run/timing.ts"
 import { findKnownCauses } from "./known-cause.ts"
@@ -32,12 +33,14 @@ export function adviseOnIncident(
   const isSettled = timings[0].size === 0
   // Unmodelled bugs depend on the events and not on their timing, so only the settled run lists them.
   const unmodelledBugs = isSettled ? listUnmodelledBugs(trace) : []
+  const blamesSetting = (): boolean =>
+    listIncidentFindings(trace.incident.plan, trace.incident, []).some(({ cause }) => cause.kind === "weak-setting")
   return {
     causes: canReplay && !isExplained ? findKnownCauses(trace, timings).map(({ id }) => id) : [],
     preventedBy: preventions?.found ?? [],
     unmodelledBugs,
     sentences: [
-      ...(preventions ? describePreventions(preventions, isSettled) : []),
+      ...(preventions ? describePreventions(preventions, isSettled, blamesSetting) : []),
       ...describeUnmodelledBugs(unmodelledBugs),
     ],
   }

@@ -23,7 +23,7 @@ export function findKnownCauses(
     (hasHarm) =>
       findSuspect(bugs, (some) => {
         const variant = { overrides: collectFixes(some) }
-        const isHarmless = (run: IncidentRun | undefined): run is IncidentRun => run !== undefined && !hasHarm(run)
+        const isHarmless = <R extends IncidentRun>(run: R | undefined): run is R => run !== undefined && !hasHarm(run)
         const run = rerun(plan, variant, own)
         const isCured = isHarmless(run) && run.events.every(({ effect }, at) => effect === events[at]?.effect)
         return isCured && others.every((timing) => isHarmless(rerun(plan, variant, timing)))

@@ -64,7 +64,7 @@ const losesIn = (run: IncidentRun | undefined): boolean => run !== undefined && 
 
 /** For each setting, its safer values. The smallest change comes first. */
 function listCandidates(
-  run: IncidentRun,
+  run: IncidentTrace["incident"],
   config: unknown,
   names: readonly string[],
 ): readonly (readonly Candidate[])[] {
@@ -78,12 +78,17 @@ function listCandidates(
     key: "minInsyncReplicas" | "replicationFactor",
     most: number,
   ): readonly Candidate[] => {
-    const least = Math.min(...topics.map((topic) => topic[key]))
+    const isSetBy = (event: WrittenEvent): event is WordEvent =>
+      key === "minInsyncReplicas" && isWord(event, "set-min-isr") && names.includes(`${event.args[0]}`)
+    const ofEvents = run.plan.file.events.filter(isSetBy).map(({ args }) => Number(args[1]))
+    const least = Math.min(...topics.map((topic) => topic[key]), ...ofEvents)
     return [least + 1, least + 2]
       .filter((value) => value <= most)
       .map((value) => ({
         setting: `${setting}=${value}`,
         overrides: topics.map((topic) => toOverride(["kafka", "topics", topic.name, key], Math.max(value, topic[key]))),
+        editEvent: (event: WrittenEvent): WrittenEvent =>
+          isSetBy(event) ? { ...event, args: event.args.with(1, `${Math.max(value, Number(event.args[1]))}`) } : event,
       }))
   }
   const change = (setting: string, path: readonly string[], value: unknown, slows?: string): readonly Candidate[] =>
@@ -110,10 +115,13 @@ function listCandidates(
   ]
 }
 
+type WordEvent = Extract<WrittenEvent, { readonly args: unknown }>
+
+const isWord = (event: WrittenEvent, name: string): event is WordEvent =>
+  event.word !== undefined && nameOfWord(event.word) === name
+
 const withoutAcks = (event: WrittenEvent): WrittenEvent =>
-  event.word !== undefined && nameOfWord(event.word) === "write"
-    ? { ...event, args: event.args.filter((word) => !word.startsWith("acks=")) }
-    : event
+  isWord(event, "write") ? { ...event, args: event.args.filter((word) => !word.startsWith("acks=")) } : event
 
 /** Records get their numbers as they are sent, so the failed writes are named by their events. */
 function listCosts(usual: IncidentRun, run: IncidentRun): readonly string[] {
@@ -132,10 +140,18 @@ function listCosts(usual: IncidentRun, run: IncidentRun): readonly string[] {
   ]
 }
 
-export function describePreventions({ tried, found }: Preventions, isSettled: boolean): readonly string[] {
+/** `blamesSetting` says whether the result advises a setting already, which then needs the help of another change. */
+export function describePreventions(
+  { tried, found }: Preventions,
+  isSettled: boolean,
+  blamesSetting: () => boolean,
+): readonly string[] {
   const [all, these] = isSettled ? ["These events", "these events lose"] : ["Such timings", "this timing loses"]
+  if (tried.length === 0) return []
   if (found.length === 0)
-    return tried.length === 0 ? [] : [`${all} still lose a record with ${formatList(tried, "or")}.`]
+    return blamesSetting()
+      ? [`${all} need more than one change: ${formatList(tried, "or")} alone does not prevent the loss.`]
+      : [`${all} still lose a record with ${formatList(tried, "or")}.`]
   return found.map(
     ({ setting, price }) =>
       `With ${setting}, ${these} nothing${price.length === 0 ? "" : `, but ${formatList(price)}`}.`,

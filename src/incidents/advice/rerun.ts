@@ -1,5 +1,6 @@
 // Runs an incident again with other settings or edited events, to find out whether a change would have helped.
 
+import type { Property } from "../../engine/index.ts"
 import type { Override } from "../../formats/spec/overrides.ts"
 import { type ErrorCode, QuorateError } from "../../support/errors.ts"
 import { type IncidentPlan, planIncident } from "../plan/plan.ts"
@@ -11,6 +12,8 @@ import type { Timing } from "../run/timing.ts"
 export interface Variant {
   readonly overrides?: readonly Override[]
   readonly editEvent?: (event: WrittenEvent) => WrittenEvent
+  /** The properties to check. Default: none. */
+  readonly properties?: readonly Property<object>[]
 }
 
 const refusals: readonly ErrorCode[] = ["BAD_SPEC", "BAD_TRACE", "USAGE"]
@@ -21,16 +24,20 @@ const refusals: readonly ErrorCode[] = ["BAD_SPEC", "BAD_TRACE", "USAGE"]
  */
 export type Timings = readonly [Timing, ...Timing[]]
 
-/** The run of a variant, without any property. Undefined if the variant does not fit the cluster, or never settles. */
-export function rerun({ file, options }: IncidentPlan, variant: Variant, timing: Timing): IncidentRun | undefined {
-  const { overrides = [], editEvent = (event) => event } = variant
+/** The run of a variant. Undefined if the variant does not fit the cluster, or never settles. */
+export function rerun(
+  { file, options }: IncidentPlan,
+  variant: Variant,
+  timing: Timing,
+): (IncidentRun & { readonly plan: IncidentPlan }) | undefined {
+  const { overrides = [], properties = [], editEvent = (event) => event } = variant
   try {
     const plan = planIncident(
       { ...file, events: file.events.map(editEvent) },
       { ...options, overrides: [...options.overrides, ...overrides] },
     )
-    const run = runIncident(plan, { properties: [], skipsImpossible: true, timing })
-    return run.isCutShort ? undefined : run
+    const run = runIncident(plan, { properties, skipsImpossible: true, timing })
+    return run.isCutShort ? undefined : { ...run, plan }
   } catch (error) {
     if (error instanceof QuorateError && refusals.includes(error.code)) return undefined
     throw error

@@ -13,7 +13,10 @@ const twoReplicas = { kafka: { "default.replication.factor": 2 } }
 
 const ofBothModes: readonly Example[] = [
   ["write; read; list-offsets; apply-retention 2; delete-records; set-min-isr orders 1; add-partition orders"],
-  ["crash 1; restart 1; elect-preferred; stop 2; lose-disk 2; write; lose-tail 3; expire-broker 3; fail-disk 1"],
+  [
+    "crash 1; restart 1; elect-preferred; stop 2; lose-disk 2; write; lose-tail 3; expire-broker 3; fail-disk 1",
+    { kafka: { "auto.leader.rebalance.enable": false } },
+  ],
   ["hold 2; hold-leader 3; release 2; partition-network 1 2; isolate 3; block client1 1; heal"],
   ["write until handle-fetch; shrink-isr 2 delaying handle-fetch; wait; deliver; move orders"],
   ["add-broker 4; crash 3; delete-topic orders; restart 3; create-topic orders; start-duplicate 4; remove-broker 1"],

@@ -2,7 +2,8 @@
 
 import { type KafkaClusterState, replicaOf } from "../../../properties/kafka/stored-partitions.ts"
 import type { Step } from "../../engine/index.ts"
-import { clientProcess, topicOf } from "../../model/broker/index.ts"
+import { clientProcess, producerAcks, topicOf } from "../../model/broker/index.ts"
+import { partAt } from "../../support/validate.ts"
 import { findPartition, type KafkaDraft, type KafkaWord, resolvePartition } from "./kafka-arguments.ts"
 import { isReplication } from "./kafka-brokers.ts"
 import { explainImpossible } from "./reasons.ts"
@@ -49,17 +50,16 @@ export function write(draft: KafkaDraft, choice: WantedChoice): void {
   else if (obstacle !== undefined) draft.notes.push(`r${record} is not stored, because ${obstacle}`)
 }
 
-/**
- * Only a file that sets auto.create.topics.enable has the budget for this. The client waits until the topic has a
- * leader.
- */
+/** With auto.create.topics.enable. The client waits until the topic has a leader, but not for a timeout within a list. */
 function createIfMissing(draft: KafkaDraft, { client = 1, partition }: WantedChoice): void {
   if (!draft.tryStep("CreateMissingTopic", { client, topic: topicOf(String(partition)) })) return
   const isLed = (state: KafkaClusterState): boolean => {
     const stored = findPartition(state, String(partition))
     return stored?.leader != null && replicaOf(state, stored, stored.leader)?.leadership != null
   }
-  draft.waitUntil((state) => isLed(state) && findKnownLeader(draft, { client, partition }) != null, isReplication)
+  const timeouts = draft.isInList ? draft.vocabulary.timeouts.groups.flat() : []
+  const waits = (step: Step): boolean => isReplication(step) || timeouts.includes(step.action)
+  draft.waitUntil((state) => isLed(state) && findKnownLeader(draft, { client, partition }) != null, waits)
 }
 
 /** Produces one record, and runs the protocol until the producer is idle. Returns false if it could not be sent. */
@@ -90,18 +90,19 @@ export function read(draft: KafkaDraft, { client = 1, partition }: WantedChoice)
 export function parseAcks(draft: KafkaDraft, word: string | undefined): string {
   const allowed = listValues(draft, "Produce", "acks")
   if (allowed.length === 0) throw new InvalidEvent("expected a client that can write, found kafka.clients 0")
-  const acks =
-    word?.slice("acks=".length).replace("-1", "all") ?? (allowed.includes("all") ? "all" : String(allowed[0]))
+  const [own] = producerAcks(partAt(draft.config, ["kafka"]) as Parameters<typeof producerAcks>[0])
+  const acks = word?.slice("acks=".length).replace("-1", "all") ?? String(own)
   if (allowed.includes(acks)) return acks
+  if (!["all", "1", "0"].includes(acks)) throw new InvalidEvent(`expected acks=all, acks=1 or acks=0, found ${word}`)
   throw new InvalidEvent(
-    `expected acks=${allowed.join(" or acks=")}, as kafka.acks and kafka.producer allow, found ${word}`,
+    `expected acks=${allowed.join(" or acks=")}, as kafka.acks and kafka.extraAcks allow, found ${word}`,
   )
 }
 
 export const clientWords: readonly KafkaWord[] = [
   {
     usage: "write [PARTITION] [acks=ACKS]",
-    about: "produce the next record, r1, r2, … (default: acks=all)",
+    about: "produce the next record, r1, r2, … (default: the producer's acks)",
     actions: ["Produce", "CreateMissingTopic"],
     spends: ["records"],
     apply(draft, ...words) {

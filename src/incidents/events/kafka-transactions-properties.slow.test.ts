@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
+import { recommended } from "../../../test/helpers/incidents.ts"
 import { applyStep, initialState } from "../../engine/index.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { createDocument } from "../../support/yaml/document.ts"
@@ -7,8 +8,14 @@ import { type IncidentTrace, loadIncident } from "../load.ts"
 
 type Events = readonly (string | object)[]
 
+const consumers = { "isolation.level": "read_committed", "auto.offset.reset": "earliest" }
+
 const load = (model: string, events: Events, config: object = {}): IncidentTrace =>
-  loadIncident(createDocument({ model, config, events }, "incident"), { systems, overrides: [], root: packageRoot })
+  loadIncident(createDocument(recommended({ model, config: { kafka: consumers, ...config }, events }), "incident"), {
+    systems,
+    overrides: [],
+    root: packageRoot,
+  })
 
 interface Mutant {
   readonly property: string

@@ -4,9 +4,14 @@ import { describe, expect, test } from "vitest"
 type Model = "kraft" | "cluster"
 type Events = readonly EventsOf<Model>[]
 
+const consumers = { isolationLevel: "read_committed", offsetReset: "earliest" } as const
+
 /** Broker 1 leads orders-0, and broker 2 is the coordinator. */
 const run = (model: Model, events: Events, transactions: object = {}) =>
-  simulate({ model, config: { transactions: { interactive: true, ...transactions } } }, events)
+  simulate(
+    { extends: "recommended", model, config: { transactions: { interactive: true, ...consumers, ...transactions } } },
+    events,
+  )
 
 /** What the client of each event has seen, with `t1` for a record of a transaction. */
 const listResults = (...given: Parameters<typeof run>): readonly string[] =>
@@ -104,7 +109,12 @@ test("a simulation checks the properties of transactions unasked", () => {
 })
 
 test("a setup without transactions gets them from an event", () => {
-  const cluster = simulate({ model: "kraft" }, ["write", "process-input", "read-committed"])
+  const config = { kafka: { "isolation.level": "read_committed", "auto.offset.reset": "earliest" } } as const
+  const cluster = simulate({ extends: "recommended", model: "kraft", config }, [
+    "write",
+    "process-input",
+    "read-committed",
+  ])
   expect(cluster.result.records).toEqual([1, -1])
 })
 

@@ -102,7 +102,9 @@ function startProducer(draft: KafkaDraft, word: string | undefined): void {
 function readCommitted(draft: KafkaDraft, word: string | undefined): void {
   const state = stateOf(draft)
   if (rulesOf(draft).isolationLevel !== "read_committed")
-    throw new InvalidEvent("expected isolation.level read_committed. The event read works with both levels")
+    throw new InvalidEvent(
+      "expected a consumer with read_committed, but Kafka's default is read_uncommitted. Add isolation.level: read_committed under config.kafka, or use the event read",
+    )
   const partition = resolveDataPartition(draft, word)
   requireOriginalTopic(draft, partition)
   const broker = findActingLeader(state, partition)

@@ -37,8 +37,8 @@ const timeouts: Timeouts<KafkaClusterState> = {
       "ControlledShutdownTimesOut",
       "StopWithoutController",
     ],
-    // unclean.leader.election.interval.ms: 5 min
-    ["ElectPeriodically"],
+    // unclean.leader.election.interval.ms and leader.imbalance.check.interval.seconds: 5 min
+    ["ElectPeriodically", "RebalanceLeader"],
   ],
   onRequest: polling,
   elections: ["StandForElection", ...ensembleElections],

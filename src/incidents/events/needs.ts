@@ -64,8 +64,13 @@ const withTransactions = (settings: Settings, ...names: readonly string[]): Need
   })
 
 const ofTransactions: NeedsByEvent = {
+  "read-committed": {
+    included: "onceUsed",
+    settings: () => ({ "transactions.interactive": true }),
+    fits: (config) => partAt(config, ["transactions", "isolationLevel"]) === "read_committed",
+  },
   ...withTransactions({}, "begin-transaction", "send-record", "commit-transaction", "abort-transaction"),
-  ...withTransactions({}, "read-committed", "crash-producer", "expire-transaction", "expire-transactional-id"),
+  ...withTransactions({}, "crash-producer", "expire-transaction", "expire-transactional-id"),
   ...withTransactions({}, "time-out-state-write", "refuse-record", "give-up-record"),
   ...withTransactions({}, "repeat-request", "repeat-marker"),
   ...withTransactions({ "transactions.producers": Array(producersMax).fill({}) }, "start-producer"),

@@ -1,7 +1,7 @@
 import * as fc from "fast-check"
 import { clusterRuns, simulate, troublesOf } from "quorate"
 import { describe, expect, test } from "vitest"
-import { load } from "../../../test/helpers/incidents.ts"
+import { load, recommended } from "../../../test/helpers/incidents.ts"
 import { describeEnding } from "../result/ending-text.ts"
 
 const racks = { a: [1, 2], b: [3] }
@@ -67,9 +67,9 @@ describe.each([
   test("the loss of one of three racks cannot stop the internal topics", () => {
     const kafka = { brokers: 6, "min.insync.replicas": 2, "offsets.topic.replication.factor": 3 }
     const troubles = (more: object): readonly string[] =>
-      troublesOf(simulate({ model, config: { kafka: { ...kafka, ...more } } }, [["crash 5", "crash 6"]])).flatMap(
-        ({ subject }) => (subject.startsWith("a part of") ? subject : []),
-      )
+      troublesOf(
+        simulate({ extends: "recommended", model, config: { kafka: { ...kafka, ...more } } }, [["crash 5", "crash 6"]]),
+      ).flatMap(({ subject }) => (subject.startsWith("a part of") ? subject : []))
     expect(troubles({})).toContain("a part of __consumer_offsets")
     expect(troubles({ racks: { a: [1, 2], b: [3, 4], c: [5, 6] } })).toEqual([])
   })
@@ -81,7 +81,7 @@ describe.each([
   ["zookeeper", { zookeeper: { racks: oneEach } }],
 ] as const)("generated runs of %s", (model, config) => {
   const namesIn = (options: object, numRuns: number): readonly string[] => {
-    const runs = fc.sample(clusterRuns({ model, config } as never, options), { seed: 1, numRuns })
+    const runs = fc.sample(clusterRuns(recommended({ model, config }) as never, options), { seed: 1, numRuns })
     const names = runs.flatMap(({ results }) => results.map(({ parsed }) => parsed.name))
     return [...new Set(names.filter((name) => /-(rack|site)$/.test(name)))].toSorted()
   }
@@ -91,7 +91,7 @@ describe.each([
   })
 
   test("have them in a basic search only with a weight", () => {
-    expect(namesIn({}, 5)).toEqual([])
-    expect(namesIn({ weights: { "crash-rack": 30 } }, 5)).toEqual(["crash-rack"])
+    expect(namesIn({ search: "basic" }, 5)).toEqual([])
+    expect(namesIn({ search: "basic", weights: { "crash-rack": 30 } }, 5)).toEqual(["crash-rack"])
   })
 })

@@ -3,6 +3,7 @@
 
 import { normaliseDocument } from "../../formats/spec/normalise.ts"
 import { type Override, toOverride } from "../../formats/spec/overrides.ts"
+import type { System } from "../../formats/spec/system.ts"
 import { listsEvents } from "../../formats/trace/read.ts"
 import { listBrokerIds } from "../../model/broker/index.ts"
 import type { KraftClusterConfig } from "../../model/kraft/index.ts"
@@ -25,31 +26,42 @@ export type KafkaConfig = KraftClusterConfig["kafka"]
  * exist by then. `infersTopics` says that the topics come from the names in the events. That holds for an incident file
  * without `kafka.topics`, unless it names a baseline, a frozen copy of the defaults that supplies its missing keys.
  */
-export function completeCluster(
-  file: IncidentFile,
-  overrides: readonly Override[],
-): { readonly document: SpecDocument; readonly infersTopics: boolean } {
+export function completeCluster(file: IncidentFile): {
+  readonly document: SpecDocument
+  readonly infersTopics: boolean
+} {
   const { asTrace, system } = file
   const data = asTrace.data as { readonly config?: Readonly<Record<string, unknown>>; readonly baseline?: string }
-  const config = withIdsAsKey(data.config ?? {})
-  const shape = { properties: { config: shapeOf(system.config) } }
-  /** The section `kafka` with its short forms expanded, and with these Kafka setting names translated to model keys. */
-  const readWith = (settings = system.knownSettings ?? []): unknown =>
-    partAt(normaliseDocument({ ...asTrace, data: { config } }, shape, settings).data, ["config", "kafka"])
-  // The first reading translates no setting names. A default for all topics, such as `min.insync.replicas`, would be
+  const config = withBrokerIds(file.document, system, data.config ?? {})
+  // This reading translates no setting names. A default for all topics, such as `min.insync.replicas`, would be
   // written into `topics`, and the file would then seem to list its topics.
   const infersTopics =
-    listsEvents(file.document) && data.baseline === undefined && partAt(readWith([]), ["topics"]) === undefined
-  // The second reading translates them, because the broker count can be written as `broker.count` too.
-  const { brokers, spareBrokers, brokerIds } = Object(readWith()) as Readonly<Record<string, unknown>>
+    listsEvents(file.document) &&
+    data.baseline === undefined &&
+    partAt(readKafka(asTrace, { ...system, knownSettings: [] }, config), ["topics"]) === undefined
+  const added = infersTopics && { "kafka.topics": listNamedTopics(file) }
+  return { document: { ...asTrace, data: { ...data, config: { ...config, ...added } } }, infersTopics }
+}
+
+/** The section `kafka` with its short forms expanded, and with Kafka's setting names translated to model keys. */
+function readKafka(document: SpecDocument, { config: schema, knownSettings = [] }: System, config: object): unknown {
+  const shape = { properties: { config: shapeOf(schema) } }
+  return partAt(normaliseDocument({ ...document, data: { config } }, shape, knownSettings).data, ["config", "kafka"])
+}
+
+/** A configuration that lists the ids of its brokers, with their number too. */
+export function withBrokerIds(
+  document: SpecDocument,
+  system: System,
+  given: Readonly<Record<string, unknown>>,
+): Readonly<Record<string, unknown>> {
+  const config = withIdsAsKey(given)
+  // The broker count can be written as `broker.count` too.
+  const { brokers, spareBrokers, brokerIds } = Object(readKafka(document, system, config)) as typeof config
   const count = Array.isArray(brokerIds) && brokers === undefined ? brokerIds.length - Number(spareBrokers ?? 0) : 0
   if (count > brokersMax)
-    throw invalidAt(file.document, ["config", "kafka"], `expected at most ${brokersMax} brokers, found ${count} ids`)
-  const added = {
-    ...(infersTopics && { "kafka.topics": listNamedTopics(file, overrides) }),
-    ...(count > 0 && { "kafka.brokers": count }),
-  }
-  return { document: { ...asTrace, data: { ...data, config: { ...config, ...added } } }, infersTopics }
+    throw invalidAt(document, ["config", "kafka"], `expected at most ${brokersMax} brokers, found ${count} ids`)
+  return count > 0 ? { ...config, "kafka.brokers": count } : config
 }
 
 /** `brokers: [1001, 1002, 1003]` stands for `brokerIds`. */

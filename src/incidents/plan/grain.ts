@@ -27,7 +27,7 @@ export const hasKey = ({ config }: System, path: DataPath): boolean => shapesAt(
  * written as a step.
  */
 export function chooseGrain(
-  { system, events, vocabulary, laterWords = [] }: IncidentFile,
+  { system, events, vocabulary, asTrace, laterWords = [] }: IncidentFile,
   { config, isChosen }: WrittenConfig,
 ): { readonly grain: Settings; readonly actions: readonly Action<object>[] } {
   const { key, levels } = vocabulary.grain
@@ -38,7 +38,8 @@ export function chooseGrain(
   const least = Math.max(...[own, ...wanted].map((level) => levels.indexOf(level)))
   const steps = events.flatMap(({ step }) => step?.action ?? [])
   const shape = shapeOf(system.config)
-  const settings = keysAt(shape, path.slice(0, -1))
+  // A file with a baseline lists the values of a run that has happened, and not those that a user wants to try.
+  const settings = (partAt(asTrace.data, ["baseline"]) === undefined ? keysAt(shape, path.slice(0, -1)) : [])
     .map((name) => [...path.slice(0, -1), name])
     .filter((one) => isChosen(one) && partAt(config, one) !== shapesAt(shape, one)[0]?.default)
   // A cold start has the same actions, and saves the steps that settle the model.

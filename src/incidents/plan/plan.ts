@@ -5,13 +5,14 @@
 // it has spent.
 
 import { type Action, budgetLeft, type Model } from "../../engine/index.ts"
-import { collectFacts, type GivenSettings } from "../../formats/spec/given-settings.ts"
+import type { GivenSettings } from "../../formats/spec/given-settings.ts"
 import { otherBudgets } from "../../formats/spec/other-budgets.ts"
 import { type Override, toOverride } from "../../formats/spec/overrides.ts"
 import type { System } from "../../formats/spec/system.ts"
 import { toOverrides } from "../../formats/spec/variations.ts"
-import { buildTrace, listsEvents, type Trace } from "../../formats/trace/read.ts"
+import { buildTrace, type Trace } from "../../formats/trace/read.ts"
 import { readTraceConfig } from "../../formats/trace/read-config.ts"
+import { producerAcks } from "../../model/broker/index.ts"
 import { budgetMax } from "../../model/budgets.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import type { DataPath } from "../../support/problem.ts"
@@ -19,7 +20,6 @@ import { partAt } from "../../support/validate.ts"
 import { type DrivenState, InvalidEvent, nameOfWord, needsOf, type Settings } from "../events/vocabulary.ts"
 import { atPlace, type FirstLeader, type IncidentFile, invalidAt, type WrittenEvent } from "../read/incident-file.ts"
 import { type AppliedEvent, applyEvent, startSimulation } from "../run/simulation.ts"
-import { describeAssumed } from "./assumed.ts"
 import { completeCluster, type KafkaConfig, placeLeaders, planSpareBrokers } from "./cluster.ts"
 import { chooseGrain, hasKey, type WrittenConfig } from "./grain.ts"
 import { planTopics } from "./topics.ts"
@@ -62,9 +62,7 @@ export function planIncident(given: IncidentFile, options: PlanOptions): Inciden
   const { system, vocabulary } = given
   const { systems, overrides, root } = options
   const isKafka = hasKey(system, ["kafka"])
-  const { document, infersTopics } = isKafka
-    ? completeCluster(given, overrides)
-    : { document: given.asTrace, infersTopics: false }
+  const { document, infersTopics } = isKafka ? completeCluster(given) : { document: given.asTrace, infersTopics: false }
   const data = document.data as Trace["data"]
   const read = (set: readonly Override[]) => readTraceConfig(document, data, system, { overrides: set, root })
   // The needs of the events are planned against the file alone. `asSet` below is the same with `--set` applied.
@@ -84,7 +82,7 @@ export function planIncident(given: IncidentFile, options: PlanOptions): Inciden
     ...grain,
     ...(needsOffsetsTopic(file, written) && { "transactions.application": "commits-offsets" }),
     ...mergeNeeds(file, config),
-    ...(isKafka && hasWeakWrite(file) && { "kafka.acks": kafka.acks }),
+    ...(isKafka && planExtraAcks(file, asSet.config)),
     ...(needsReassignmentNode(file, asSet.config) && { "kafka.reassignsThroughZooKeeper": true }),
     ...options.needs,
   }
@@ -94,18 +92,15 @@ export function planIncident(given: IncidentFile, options: PlanOptions): Inciden
     ...(isKafka ? planSpareBrokers(file, kafka, isChosen) : []),
     ...planLeader(file, written),
   ]
-  // Kafka creates a missing topic by default, but most incidents mean a write to a deleted topic to fail.
-  const createsTopics = isKafka && asSet.isChosen(["kafka", "autoCreateTopics"])
+  const createsTopics = isKafka && partAt(asSet.config, ["kafka", "autoCreateTopics"]) !== "off"
   const budgets = [...listBudgets(file, actions), ...(createsTopics ? ["missingTopicsCreated"] : [])]
   const unused = describeUnusedSettings(file, written, budgets)
-  const hasDefaults = isKafka && listsEvents(file.document) && data.baseline === undefined
   const build = (amountOf: (budget: string) => number): Trace => {
     const amounts = budgets.map((name) => toOverride(["budgets", name], amountOf(name)))
     const trace = buildTrace(document, systems, overrides, root, [...needs, ...amounts])
-    const assumed = hasDefaults ? describeAssumed(file, collectFacts(trace.config, asSet)) : []
     return {
       ...trace,
-      notes: [...trace.notes, ...assumed, ...notes, ...unused, ...describeUnusedSteps(file, trace.model)],
+      notes: [...trace.notes, ...notes, ...unused, ...describeUnusedSteps(file, trace.model)],
     }
   }
   const ample = build(() => budgetMax)
@@ -145,26 +140,30 @@ function mergeNeeds({ events, laterWords = [], vocabulary }: IncidentFile, confi
   return needs
 }
 
-/** A write with acks=1 or acks=0 is a setting of its producer, which is then not idempotent by default. */
-const hasWeakWrite = ({ events }: IncidentFile): boolean =>
-  events.some(
-    (event) =>
-      event.step === undefined &&
-      nameOfWord(event.word) === "write" &&
-      event.args.some((one) => /^acks=[01]$/.test(one)),
-  )
+/** The acks that single writes name. Like a budget, they add choices, and leave the producer's own settings alone. */
+function planExtraAcks({ events }: IncidentFile, config: unknown): Settings {
+  const own = producerAcks(partAt(config, ["kafka"]) as KafkaConfig)
+  const named = events.flatMap((event) => {
+    if (event.step !== undefined) return `acks=${partAt(event.step.choice, ["acks"])}`
+    return nameOfWord(event.word) === "write" ? event.args.map((one) => one.replace("=-1", "=all")) : []
+  })
+  const extra = (["all", "1", "0"] as const).filter((acks) => named.includes(`acks=${acks}`) && !own.includes(acks))
+  return extra.length === 0 ? {} : { "kafka.extraAcks": extra }
+}
 
-/** Before Kafka 2.4 a tool wrote a reassignment to ZooKeeper, where it outlives the controller. */
+/** Before Kafka 2.4 a tool wrote a reassignment to ZooKeeper, where it outlives the controller. Steps say how themselves. */
 const needsReassignmentNode = ({ events }: IncidentFile, config: unknown): boolean =>
-  events.some(({ word }) => word !== undefined && nameOfWord(word) === "reassign") &&
-  events.every(({ step }) => step === undefined) &&
-  partAt(config, ["kafka", "runningReassignment"]) === "final"
+  events.every(({ step }) => step === undefined) && partAt(config, ["kafka", "runningReassignment"]) === "final"
 
 /** The model has `__consumer_offsets` only with an application. Steps of transactions would mean another one. */
 const needsOffsetsTopic = ({ events }: IncidentFile, { isChosen }: WrittenConfig): boolean =>
   isChosen(["transactions", "offsetsTopic"]) && events.every(({ step }) => step === undefined)
 
-function planLeader({ leader, document }: IncidentFile, { config, isChosen }: WrittenConfig): readonly Override[] {
+/** The overrides for the key `leader` of an incident or a setup. */
+export function planLeader(
+  { leader, document }: Pick<IncidentFile, "leader" | "document">,
+  { config, isChosen }: WrittenConfig,
+): readonly Override[] {
   if (leader === undefined) return []
   const kafka = partAt(config, ["kafka"]) as KafkaConfig | undefined
   const needs = atPlace(document, ["leader"], () =>

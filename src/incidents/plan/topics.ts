@@ -18,16 +18,8 @@ interface Mention {
   readonly index?: number | undefined
 }
 
+/** The topic of events that name none. */
 const defaultTopic = "orders"
-
-/**
- * The name `payments` is special: it is the second default topic of a scenario. Released incident files rely on its
- * settings and its placement, so it keeps them unless a third topic is named.
- */
-const builtIn = {
-  topic: "payments",
-  shape: { partitions: 2, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1 },
-}
 
 /**
  * What each event says about topics. A name such as `logs-2` is a partition, unless it is among the `declared` topics.
@@ -71,22 +63,13 @@ const listWholeNames = ({ events, leader }: IncidentFile): readonly string[] => 
 ]
 
 /** The topics of a file without `kafka.topics`. */
-export function listNamedTopics(file: IncidentFile, overrides: readonly Override[]): readonly string[] {
+export function listNamedTopics(file: IncidentFile): readonly string[] {
   const whole = listWholeNames(file)
   const mentions = listMentions(file.events, whole)
   for (const mention of mentions) atPlace(file.document, mention.event.path, () => checkName(mention))
-  const isSet = ({ path }: Override): boolean =>
-    path[0] === "kafka" && path[1] === "topics" && path[2] === builtIn.topic
-  const named = [
-    ...new Set([
-      ...mentions.flatMap(({ topic }) => topic ?? []),
-      ...whole,
-      ...(overrides.some(isSet) ? [builtIn.topic] : []),
-    ]),
-  ]
-  const usesDefault = mentions.some(({ topic }) => topic === undefined)
+  const named = [...new Set([...mentions.flatMap(({ topic }) => topic ?? []), ...whole])]
   checkDefault(file, mentions, named.toSorted()[0])
-  return named.length === 0 || (usesDefault && hasBuiltIn(named)) ? [...new Set([defaultTopic, ...named])] : named
+  return named.length === 0 ? [defaultTopic] : named
 }
 
 /** An event without a topic cannot mean one that a later event creates. */
@@ -94,13 +77,10 @@ function checkDefault({ document }: IncidentFile, mentions: readonly Mention[], 
   const first = mentions.find((one) => one.topic === topic)
   const early = mentions.find((one) => one.topic === undefined)
   if (first === undefined || early === undefined || early.event.number > first.event.number) return
-  if (topic === defaultTopic || topic === builtIn.topic || !isNamed(first.event, "create-topic", "CreateTopic")) return
+  if (!isNamed(first.event, "create-topic", "CreateTopic")) return
   const says = `expected a topic in ${early.event.text}, because the default, ${topic}, is created only by event ${first.event.number}`
   throw invalidAt(document, early.event.path, says)
 }
-
-const hasBuiltIn = (topics: readonly string[]): boolean =>
-  topics.includes(builtIn.topic) && topics.every((topic) => topic === builtIn.topic || topic === defaultTopic)
 
 /** A number is more likely a broker in the wrong place. */
 function checkName({ topic, index = 0 }: Mention): void {
@@ -127,23 +107,15 @@ export function planTopics(
 ): { readonly needs: readonly Override[]; readonly notes: readonly string[] } {
   const names = Object.keys(topics)
   const all = listMentions(events, names)
-  const isLegacy = areInferred && hasBuiltIn(names)
   const needs = Object.entries(topics).flatMap(([topic, config]) => {
     const pathOf = (key: string): DataPath => ["kafka", "topics", topic, key]
-    const shape: Partial<TopicConfig> = isLegacy && topic === builtIn.topic ? builtIn.shape : {}
     const mentions = all.filter((one) => one.topic === topic)
-    const partitions = isChosen(pathOf("partitions"))
-      ? config.partitions
-      : (shape.partitions ?? (areInferred ? countFirstPartitions(mentions) : config.partitions))
+    const partitions =
+      areInferred && !isChosen(pathOf("partitions")) ? countFirstPartitions(mentions) : config.partitions
     const added = mentions.filter(({ event }) => isNamed(event, "add-partition", "ExpandTopic")).length
     const isCreated =
-      areInferred &&
-      !isLegacy &&
-      topic !== defaultTopic &&
-      mentions[0] !== undefined &&
-      isNamed(mentions[0].event, "create-topic", "CreateTopic")
+      areInferred && mentions[0] !== undefined && isNamed(mentions[0].event, "create-topic", "CreateTopic")
     const wanted = {
-      ...shape,
       partitions,
       ...(added > 0 &&
         partitionsAtMost(config) <= partitions && { expandsTo: Math.min(partitions + added, topicPartitionsMax) }),
@@ -153,7 +125,7 @@ export function planTopics(
       isChosen(pathOf(key)) ? [] : toOverride(pathOf(key), value),
     )
   })
-  return { needs, notes: areInferred ? describeInferred(names, isLegacy, all) : [] }
+  return { needs, notes: areInferred ? describeInferred(names, all) : [] }
 }
 
 const isNamed = ({ word, step }: WrittenEvent, name: string, action: string): boolean =>
@@ -166,18 +138,9 @@ function countFirstPartitions(mentions: readonly Mention[]): number {
 }
 
 /** A misspelt name makes a topic too, so several are listed. */
-function describeInferred(
-  names: readonly string[],
-  isLegacy: boolean,
-  mentions: readonly Mention[],
-): readonly string[] {
+function describeInferred(names: readonly string[], mentions: readonly Mention[]): readonly string[] {
   const sorted = names.toSorted()
   const usesDefault = mentions.some(({ topic }) => topic === undefined)
   const ofDefault = usesDefault ? ` An event without a topic is about ${sorted[0]}-0.` : ""
-  return [
-    ...(names.length > 1 ? [`The events name the topics ${formatList(sorted)}.${ofDefault}`] : []),
-    ...(isLegacy
-      ? [`${builtIn.topic} is the built-in topic: by default 2 partitions, 2 replicas and min.insync.replicas 1.`]
-      : []),
-  ]
+  return names.length > 1 ? [`The events name the topics ${formatList(sorted)}.${ofDefault}`] : []
 }

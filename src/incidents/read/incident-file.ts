@@ -2,9 +2,12 @@
 
 import * as z from "zod"
 import { noDeadlockIn, type Step } from "../../engine/index.ts"
+import { incidentMigrations } from "../../formats/migrations/incident/index.ts"
 import { refuseClusterKey } from "../../formats/spec/cluster-source.ts"
+import { withImpliedModel } from "../../formats/spec/resolve-cluster.ts"
 import { findSystem } from "../../formats/spec/scenario.ts"
 import type { System } from "../../formats/spec/system.ts"
+import { openStored, readFormatNumber } from "../../formats/stored/open.ts"
 import { listsEvents } from "../../formats/trace/read.ts"
 import { formatTraceStep } from "../../formats/trace/steps.ts"
 import { eventSchema, eventsMax, incidentSchema, traceSchema } from "../../formats/trace/trace.ts"
@@ -62,10 +65,13 @@ export function atPlace<T>(document: SpecDocument, path: DataPath, work: () => T
   }
 }
 
-export function readIncidentFile(document: SpecDocument, systems: readonly System[]): IncidentFile {
+export function readIncidentFile(given: SpecDocument, systems: readonly System[]): IncidentFile {
+  const isIncident = listsEvents(given)
+  if (!isIncident) readFormatNumber(given, "trace")
+  const document = withImpliedModel(isIncident ? openStored(given, "incident", incidentMigrations(systems)) : given)
   const how = { code: "BAD_TRACE" } as const
   refuseClusterKey(document, how.code)
-  const written = listsEvents(document)
+  const written = isIncident
     ? checkDocument(document, headSchema, how)
     : checkDocument(document, settledTraceSchema, how)
   const { model, baseline, config, module, property } = written
@@ -94,7 +100,15 @@ export function readIncidentFile(document: SpecDocument, systems: readonly Syste
     )
     .map((event, index) => ({ ...event, number: index + 1 }))
   // A trace must name a property. This placeholder exists in every model, and the result of the run replaces it.
-  const data = { model, baseline, config, module, property: property ?? noDeadlockIn({}).name, steps: [] }
+  const data = {
+    model,
+    baseline,
+    extends: written.extends,
+    config,
+    module,
+    property: property ?? noDeadlockIn({}).name,
+    steps: [],
+  }
   return {
     document,
     asTrace: { ...document, data },

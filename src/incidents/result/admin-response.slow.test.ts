@@ -1,6 +1,7 @@
 import * as fc from "fast-check"
 import { type Simulation, type SimulationSetup, simulate, step } from "quorate"
 import { describe, expect, test } from "vitest"
+import { recommended } from "../../../test/helpers/incidents.ts"
 import { linkOf } from "../../library/simulation/links.ts"
 import type { AdminRequest } from "../../model/broker/requests.ts"
 import { administer as askKraft } from "../../model/kraft/index.ts"
@@ -9,7 +10,10 @@ import { administer as askZooKeeperMode } from "../../model/zk-mode/index.ts"
 type Events = readonly (string | readonly string[])[]
 
 const play = (setup: object, events: Events): Simulation =>
-  events.reduce<Simulation>((cluster, event) => step(cluster, event as never), simulate(setup as SimulationSetup))
+  events.reduce<Simulation>(
+    (cluster, event) => step(cluster, event as never),
+    simulate(recommended(setup) as SimulationSetup),
+  )
 
 const single = { kafka: { "default.replication.factor": 1, "min.insync.replicas": 1 } }
 const voters = { kraft: { controllers: 3 } }
@@ -35,7 +39,7 @@ const rows: readonly (readonly [model: string, config: object, events: Events, e
     "impossible TOPIC_ALREADY_EXISTS",
   ],
   ["kraft", single, [["fail-disk 1", "write"]], "failed KAFKA_STORAGE_ERROR"],
-  ["kraft", {}, [["hold 2", "write", "fail-disk 1"]], "failed KAFKA_STORAGE_ERROR", -2],
+  ["kraft", { kafka: { producer: "givesUp" } }, [["hold 2", "write", "fail-disk 1"]], "failed KAFKA_STORAGE_ERROR", -2],
   ["kraft", single, ["write", ["fail-disk 1", "delete-records"]], "impossible KAFKA_STORAGE_ERROR"],
   ["kraft", {}, ["write", "hold 2", "delete-records"], lost],
   ["kraft", {}, ["write", "crash 2", "delete-records"], "done null"],

@@ -5,7 +5,7 @@ import { joinSubjects } from "../../formats/trace/sentence.ts"
 import { groupBy } from "../../support/collections.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 import { formatCount, formatList } from "../../support/text.ts"
-import type { IncidentRun } from "../run/run-incident.ts"
+import type { IncidentRun, RunEvent } from "../run/run-incident.ts"
 import type { Exemption } from "./exemptions.ts"
 import { reportsLoss } from "./loss-properties.ts"
 import type { RunLosses } from "./loss-watch.ts"
@@ -44,15 +44,32 @@ export function describeEnding(
     ...(down.length === 0 ? [] : [`${stopped.join(", and ")} ${isOrAre(down)} down.`]),
     ...describeTroubles(troubles.filter((one) => !isSerious(one))),
   ]
-  const noLoss = reportsLoss(incident.violations, incident.notices) ? notFinal : describeNoLoss(troubles)
+  const isReported = reportsLoss(incident.violations, incident.notices)
+  const earlier = isReported ? describeEarlierLosses(incident) : []
+  const noLoss = isReported ? notFinal : describeNoLoss(troubles)
   const records = [
     ...(unacknowledged.length === 0 ? [] : [`Not acknowledged: ${joinTruncated(unacknowledged)}.`]),
-    ...(lost.length + lostTopics.length === 0 ? [noLoss] : []),
+    ...(lost.length + lostTopics.length + earlier.length === 0 ? [noLoss] : []),
   ]
   const rest = [minor.map(capitalise), describeReplicas(incident), records].flatMap(
     (sentences) => sentences.join(" ") || [],
   )
-  return [`${lead}, ${first}`, ...others.map(capitalise), ...rest, ...describeLosses(lost, isKafka)]
+  return [`${lead}, ${first}`, ...others.map(capitalise), ...rest, ...earlier, ...describeLosses(lost, isKafka)]
+}
+
+/** The losses that the last state hides. They count all the same. */
+function describeEarlierLosses(incident: IncidentRun): readonly string[] {
+  const { states, ending, listReportedLosses } = incident
+  const hidden = (states === undefined ? [] : listReportedLosses({ ...incident, states })).filter(({ loss }) =>
+    ending.lost.every(({ record }) => record !== loss.record),
+  )
+  if (hidden.length === 0) return []
+  const rest = hidden.slice(shownMax).map(({ loss }) => loss.record)
+  return [
+    ...hidden.slice(0, shownMax).map(({ loss, step }) => `Lost by step ${step}: ${nameLoss(loss)}.`),
+    ...(rest.length === 0 ? [] : [`Also lost: ${joinTruncated(rest)}.`]),
+    "A loss counts even if the record is later deleted, or returns on a server that can lead.",
+  ]
 }
 
 /** A partition that is on all brokers has no other placement, so it is left out. */
@@ -69,8 +86,7 @@ function describeReplicas({ ending, last }: IncidentRun): readonly string[] {
   return placed.length === 0 ? [] : [`Replicas: ${placed.slice(0, shownMax).join("; ")}.${more}`]
 }
 
-const notFinal =
-  "No loss remains at the end: whatever went missing is on a server that can lead, or has since been deleted."
+const notFinal = "Whatever went missing during the run has since been deleted, or is on a server that can lead."
 
 const describeNoLoss = (troubles: readonly Trouble[]): string =>
   troubles.some(({ losesOffsets }) => losesOffsets) ? "No record of these events is lost." : "Nothing is lost."
@@ -113,13 +129,13 @@ export function describeLosses(lost: readonly Loss[], isKafka: boolean): readonl
   ]
 }
 
-function describeLoss(loss: Loss): string {
-  const { record, was, partition, offset } = loss
-  const place = partition === null ? "" : ` at offset ${offset} of ${partition}`
-  return `Lost: ${record}${place}, ${was}. ${describeLack(loss)}.`
-}
+const nameLoss = ({ record, was, partition, offset }: Loss): string =>
+  `${record}${partition === null ? "" : ` at offset ${offset} of ${partition}`}, ${was}`
 
-function describeLack({ partition, leader, isUnserved, isOffline }: Loss): string {
+const describeLoss = (loss: Loss): string => `Lost: ${nameLoss(loss)}. ${describeLack(loss)}.`
+
+function describeLack({ partition, leader, isUnserved, isOffline, isRemoved }: Loss): string {
+  if (isRemoved) return "Each broker that has it was removed"
   if (isUnserved) return "A disk still has it, but nobody serves it"
   if (leader === null)
     return isOffline ? "A disk still has it, but only an unclean election can bring it back" : "No disk has it"
@@ -128,7 +144,7 @@ function describeLack({ partition, leader, isUnserved, isOffline }: Loss): strin
 }
 
 /** What is lost, for a headline: `r1 and r2 are lost`. Undefined if nothing is. */
-export function nameLosses({ lost, lostTopics }: RunLosses): string | undefined {
+export function nameLosses({ lost, lostTopics }: Pick<RunLosses, "lost" | "lostTopics">): string | undefined {
   const records = lost.filter(({ partition }) => partition !== null)
   const named = [...lostTopics.map((topic) => `the topic ${topic}`), ...records.map(({ record }) => record)]
   const names = named.length > 0 ? named : lost.map(({ record }) => record)
@@ -155,3 +171,13 @@ export function nameOutage(troubles: readonly Trouble[]): string | undefined {
 
 export const describeExemption = ({ property, says }: Exemption): string =>
   `Allowed: ${says}. This does not count as a violation of ${property}.`
+
+export const nameEvent = ({ number, event }: RunEvent): string => `event ${number} (${event})`
+
+export function describeEarlyEnd({ events }: IncidentRun): string {
+  const last = events.at(-1)
+  if (last === undefined) return "the cluster does not settle before the first event"
+  return last.impossible === null
+    ? `the cluster does not settle after ${nameEvent(last)}`
+    : `${nameEvent(last)} is not possible: ${last.impossible}`
+}

@@ -19,7 +19,10 @@ test("a lost disk takes the committed offsets of which it had the only replica",
 
 test("the ending names a producer that has had a fatal error", () => {
   const events = ["process-input", "poll-input", "hold-leader 3", "expire-transaction", "process-input", "heal"]
-  expect(endingOf({ kafka: { profile: "2.5" } }, ...events)).toContain(
-    "Producer 1 has had a fatal error (PRODUCER_FENCED)",
-  )
+  expect(
+    endingOf(
+      { kafka: { profile: "2.5", "auto.offset.reset": "earliest", "isolation.level": "read_committed" } },
+      ...events,
+    ),
+  ).toContain("Producer 1 has had a fatal error (PRODUCER_FENCED)")
 })

@@ -27,6 +27,9 @@ const ofLosses = new Set([
   "an-unclean-election-loses-a-record",
 ])
 
+export const isAboutLoss = (property: string): boolean =>
+  ofLosses.has(property) || property.startsWith("records-survive-")
+
 /** Whether a violation or an allowed outcome of a run says that something is lost. */
 export const reportsLoss = (violations: readonly Violation[], notices: readonly Property<object>[]): boolean =>
   violations.some(({ property }) => ofLosses.has(property)) || notices.some(({ name }) => ofLosses.has(name))

@@ -8,7 +8,7 @@ import {
   storedPartitions,
 } from "../../../properties/kafka/stored-partitions.ts"
 import type { ReadRecord } from "../../model/broker/history.ts"
-import { type Replica, topicOf } from "../../model/broker/index.ts"
+import { type Replica, replicaName, topicOf } from "../../model/broker/index.ts"
 import type { TxnLogRecord } from "../../model/transactions/entries.ts"
 import { upTo } from "../../model/up-to.ts"
 import type { TransactionalRecord } from "./transactional-records.ts"
@@ -38,6 +38,8 @@ export interface Loss {
    * cleanly has it.
    */
   readonly isOffline?: true
+  /** Set if nobody leads, and only the disks of removed brokers have the record. */
+  readonly isRemoved?: true
 }
 
 /**
@@ -80,7 +82,7 @@ export function listLostRecords(
   return [...lost].toSorted(([a], [b]) => Math.abs(a) - Math.abs(b)).map(([, loss]) => loss)
 }
 
-type Lack = Pick<Loss, "leader" | "isUnserved" | "isOffline">
+type Lack = Pick<Loss, "leader" | "isUnserved" | "isOffline" | "isRemoved">
 
 const nameRecord = ({ value }: Pick<ReadRecord, "value">): string => (value < 0 ? `t${-value}` : `r${value}`)
 
@@ -99,6 +101,9 @@ function newLackFinder(
   const copies = disks.flatMap((replicas) =>
     Object.entries(replicas).flatMap(([name, replica]) => (name.endsWith(`/${partition}`) && replica) || []),
   )
+  const ofRemoved = Object.entries(state.brokers).flatMap(([broker, { status }]) =>
+    status === "removed" ? (state.replicas[replicaName(Number(broker), partition)] ?? []) : [],
+  )
   return ({ topicId, offset, value, ordinal }) => {
     const isDeleted = deletedTopicIds.includes(topicId) || (topic?.topicId === topicId && topic.isBeingDeleted)
     if (isDeleted || offset < (deletedBelow[`${topicId}/${partition}`] ?? 0)) return undefined
@@ -116,6 +121,7 @@ function newLackFinder(
     if (leader !== null) return isAt(leader) ? undefined : { leader }
     const earlier = lastLosses(partition).find(({ record }) => record === nameRecord({ value }))
     if (earlier !== undefined) return { leader: earlier.leader, isOffline: true }
+    if (copies.filter(hasRecord).length === ofRemoved.filter(hasRecord).length) return { leader: null, isRemoved: true }
     return listCandidates(stored).some(isAt) ? undefined : { leader: null, isOffline: true }
   }
 }

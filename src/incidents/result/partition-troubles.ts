@@ -14,6 +14,7 @@ import {
   brokerProcess,
   type CommittedPartition,
   partitionName,
+  replicaName,
   topicOf,
   withFixedChoices,
 } from "../../model/broker/index.ts"
@@ -49,8 +50,11 @@ function explainOffline(state: KafkaClusterState, stored: CommittedPartition): s
   const { leader, isr, elr = [] } = stored
   if (leader === null) {
     const eligible = [...isr, ...elr].toSorted((a, b) => a - b)
-    return `it has no leader${eligible.length === 0 ? "" : `, and waits for ${formatBrokers(eligible, "or")}`}`
+    const awaited = eligible.filter((broker) => state.brokers[broker]?.status !== "removed")
+    if (awaited.length > 0) return `it has no leader, and waits for ${formatBrokers(awaited, "or")}`
+    return `it has no leader${eligible.length === 0 ? "" : ", and each broker that could be elected cleanly was removed"}`
   }
+  if (state.brokers[leader]?.status === "removed") return `its leader, broker ${leader}, was removed`
   if (state.brokers[leader]?.status !== "up") return `its leader, broker ${leader}, is down`
   if (replicaOf(state, stored, leader)?.leadership == null) return `its leader, broker ${leader}, does not serve it`
   const clients = Object.keys(state.clients)
@@ -111,11 +115,14 @@ function canChangeIsr(state: KafkaClusterState, leader: number, kafka: object): 
   )
 }
 
-/** A leader that is cut off does not learn that it was replaced, and neither do the clients that ask it. */
+/** A leader that is cut off does not learn of a successor or a recreated topic, and neither do the clients that ask it. */
 export const listStaleLeaders = (state: KafkaClusterState): readonly Trouble[] =>
   storedPartitions(state).flatMap((stored) =>
     upBrokers(state)
-      .filter((broker) => broker !== stored.leader && replicaOf(state, stored, broker)?.leadership != null)
+      .filter((broker) => {
+        const replica = state.replicas[replicaName(broker, stored.partition)]
+        return replica?.leadership != null && (broker !== stored.leader || replica.topicId !== stored.topicId)
+      })
       .map(
         (broker): Trouble => ({
           kind: "degraded",

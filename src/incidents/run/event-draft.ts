@@ -82,7 +82,7 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
   /** Whether the cluster was still busy at the limit on steps. */
   isUnsettled = false
   readonly #unsupported: SimulationSetup["unsupported"]
-  readonly #isInList: boolean
+  readonly isInList: boolean
   readonly #pace: Pace | undefined
   readonly #stepsMax: number
   #chance: Chance | undefined
@@ -101,7 +101,7 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
     this.delays = before.delays
     this.delayed = before.delayed
     this.requests = before.requests
-    this.#isInList = isInList
+    this.isInList = isInList
     this.#pace = pace
     this.#stepsMax = estimateSettlingSteps(before)
   }
@@ -197,7 +197,7 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
    * Lets time pass `within` an event, as between a crash and its restart, or `after` it. Within a list no time passes.
    */
   pause(where: "within" | "after"): void {
-    if (where === "within" && this.#isInList) return
+    if (where === "within" && this.isInList) return
     const { groups } = this.vocabulary.timeouts
     const isCutShort = this.#runAtPace(this.#scope({ also: groups.flat() }), where)
     if (!isCutShort) this.settle()

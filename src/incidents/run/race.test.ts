@@ -9,7 +9,7 @@ const listActions = (events: readonly string[]) =>
 
 describe("a race", () => {
   test("with until lets the next event come just before that step", () => {
-    const start = simulate({ model: "kraft" })
+    const start = simulate({ extends: "recommended", model: "kraft" })
     expect(step(step(start, "delete-topic orders"), "load-snapshot 1").result.outcome).toBe("impossible")
     const early = step(start, "delete-topic orders until read-metadata broker=1")
     expect(["load-snapshot 1" as const].map((event) => step(early, event).result.outcome)).toEqual(["done"])
@@ -23,12 +23,12 @@ describe("a race", () => {
         .filter((one) => one === "HandleFetch").length
     }
     expect(["until handle-fetch", "until 2nd HandleFetch"].map(countFetches)).toEqual([0, 1])
-    const waiting = simulate({ model: "kraft" }, ["crash 1 until expire-lost-session"])
+    const waiting = simulate({ extends: "recommended", model: "kraft" }, ["crash 1 until expire-lost-session"])
     expect([waiting, step(waiting, "wait")].map(({ state }) => leaderOf(state, "orders-0"))).toEqual([1, 2])
   })
 
   test("whose step never comes says so", () => {
-    const { result } = simulate({ model: "kraft" }, ["write until read-metadata"])
+    const { result } = simulate({ extends: "recommended", model: "kraft" }, ["write until read-metadata"])
     expect(result.notes).toEqual(["its race changes nothing, because no step read-metadata comes in time"])
   })
 
@@ -38,11 +38,14 @@ describe("a race", () => {
     ["cluster", "write until handle-fetch"],
     ["zookeeper", "write until apply-committed"],
   ] as const)("leaves the request of %s pending: %s", (model, event) => {
-    expect(simulate({ model }, [event]).result).toMatchObject({ outcome: "pending", error: null })
+    expect(simulate({ extends: "recommended", model }, [event]).result).toMatchObject({
+      outcome: "pending",
+      error: null,
+    })
   })
 
   test("with delaying outlasts later events, until deliver or heal", () => {
-    const delayed = simulate({ model: "kraft" }, [
+    const delayed = simulate({ extends: "recommended", model: "kraft" }, [
       "crash 3",
       "write",
       "restart 3 delaying handle-fetch follower=3",
@@ -54,7 +57,10 @@ describe("a race", () => {
   })
 
   test("loses a record that no follower has fetched, and its timeline says why", () => {
-    const cluster = simulate({ model: "cluster" }, ["write acks=1 until handle-fetch", "crash 1"])
+    const cluster = simulate({ extends: "recommended", model: "cluster" }, [
+      "write acks=1 until handle-fetch",
+      "crash 1",
+    ])
     expect(lostRecords(cluster)).toHaveLength(1)
     expect(timelineOf(cluster)).toMatch(/Event 1: write acks=1; the next event comes before the 1st\s+handle-fetch/)
   })
@@ -114,7 +120,7 @@ describe("a race", () => {
 test.each([{ observers: 0 }, { observers: 1 }, { grain: "server" }, { grain: "zab" }] as const)(
   "an election that cannot end is an outage, and its timeline is short: %j",
   (zookeeper) => {
-    const ensemble = simulate({ model: "zookeeper", config: { servers: 4, zookeeper } }, [
+    const ensemble = simulate({ extends: "recommended", model: "zookeeper", config: { servers: 4, zookeeper } }, [
       "partition-network 3 2",
       "crash 4",
     ])

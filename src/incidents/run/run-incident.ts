@@ -12,6 +12,8 @@ import { listLostOffsets } from "../result/internal-topics.ts"
 import { type Findings, RunJudge } from "../result/judge.ts"
 import { type ListedReplicas, listReplicas } from "../result/listed-replicas.ts"
 import { LossWatch, type RunLosses } from "../result/loss-watch.ts"
+import { listReportedLosses } from "../result/reported-losses.ts"
+import { withSkippedProperties } from "../result/skipped-properties.ts"
 import type { Trouble } from "../result/trouble.ts"
 import { listStoppedProcesses, listTroubles } from "../result/troubles.ts"
 import {
@@ -58,6 +60,8 @@ export interface Ending extends RunLosses {
 }
 
 export interface IncidentRun extends Findings {
+  /** It is passed on from here, so that the code that prints endings does not load Kafka's models. */
+  readonly listReportedLosses: typeof listReportedLosses
   readonly steps: readonly Step[]
   /** The initial state, and that after each step. Absent beyond `shownStepsMax`. */
   readonly states: readonly DrivenState[] | undefined
@@ -84,7 +88,8 @@ export interface RunOptions {
 export function runIncident(plan: IncidentPlan, options: RunOptions): IncidentRun {
   const { properties, named = [], skipsImpossible, timing = settledTiming, shouldStop } = options
   let state = plan.ample.model.initial as DrivenState
-  const judge = new RunJudge(properties, state, 0, listExemptions(plan.ample.config, named))
+  const checked = withSkippedProperties(plan.ample, plan.file.document.data, properties)
+  const judge = new RunJudge(checked, state, 0, listExemptions(plan.ample.config, named))
   const watch = new LossWatch()
   const steps: Step[] = []
   let states: DrivenState[] | undefined = [state]
@@ -129,6 +134,7 @@ export function runIncident(plan: IncidentPlan, options: RunOptions): IncidentRu
   const replicas = listReplicas(plan, last.state, losses.lost, troubles)
   const ending = { ...losses, troubles, down: listStoppedProcesses(last.state), replicas }
   return {
+    listReportedLosses,
     ...judge.finish(last, steps, losses.lost, !isCutShort),
     steps,
     states,

@@ -7,33 +7,35 @@
 //    that they hide no other.
 
 import { trackerOf } from "../../engine/incremental/step-tracker.ts"
-import { type Chance, type Property, shrinkByDroppingSteps, type Violation } from "../../engine/index.ts"
-import type { Bug } from "../../formats/spec/bugs.ts"
+import { type Chance, isNotice, type Property } from "../../engine/index.ts"
+import { collectFixes } from "../../formats/spec/known-bugs.ts"
 import { parseOverride } from "../../formats/spec/overrides.ts"
-import type { Trace } from "../../formats/trace/read.ts"
+import type { Finding } from "../../report/report.ts"
+import { groupBy } from "../../support/collections.ts"
 import { type Advice, adviseOnIncident } from "../advice/advice.ts"
+import type { RunFinding } from "../findings/evidence.ts"
+import { nameCause, rankFinding } from "../findings/find.ts"
+import { listReleaseBugs } from "../findings/known-bugs.ts"
+import { listIncidentFindings, newIncidentBlamer } from "../findings/of-incident.ts"
 import { type IncidentTrace, toTrace } from "../load.ts"
 import { type IncidentPlan, planIncident } from "../plan/plan.ts"
 import type { Exemption } from "../result/exemptions.ts"
 import { type IncidentRun, runIncident } from "../run/run-incident.ts"
 import { drawTiming, settledTiming, shrinkTiming, type Timing } from "../run/timing.ts"
-import { type Harm, listHarms, visibleProperties } from "./worse.ts"
-
-/** A known bug that explains a violation, and the settings that fix it. */
-export interface KnownCause {
-  readonly bug: Bug
-  readonly without: readonly string[]
-}
+import { type Harm, listHarms } from "./worse.ts"
 
 export interface TimingOptions {
   /** The properties to check in a configuration. */
   readonly selectProperties: (config: unknown) => readonly Property<object>[]
   /** The properties that the user has asked about. They count like those that clients see. */
   readonly named: readonly string[]
-  readonly explain: (violation: Violation, trace: Trace) => readonly KnownCause[]
+  /** Whether a finding fails the check. Only those are worth a shorter timing. */
+  readonly fails: (finding: Finding) => boolean
+  /** Set if the only property stands for a goal. Nothing else is then a finding. */
+  readonly isGoalSearch: boolean
   readonly chanceOf: (timing: number) => Chance
   /** Whether to try another timing after so many. */
-  readonly goesOn: (tried: number, findings: readonly Finding[]) => boolean
+  readonly goesOn: (tried: number, findings: readonly TimingFinding[]) => boolean
   readonly shouldStop: () => boolean
   /** Called with each timing that has run to its end. `hashes` are those of its states. */
   readonly onTiming: (run: IncidentRun, hashes: readonly number[]) => void
@@ -45,12 +47,8 @@ export interface Witness {
   readonly timing: Timing
 }
 
-/** A property that some timing violates. */
-export interface Finding extends Witness {
-  readonly violation: Violation
-  /** Whether a client or an administrator sees it, or the user has named it. */
-  readonly isVisible: boolean
-  readonly causes: readonly KnownCause[]
+/** What some timing violates or harms. */
+export interface TimingFinding extends RunFinding, Witness {
   /** The fixes of other known bugs with which it was found. */
   readonly fixes: readonly string[]
 }
@@ -59,8 +57,9 @@ export interface TimingResults {
   /** By harm: the number of timings that have it. */
   readonly harms: Readonly<Record<Harm, number>>
   /** The timing that loses more than the settled run, or else one that ends in an outage. */
-  readonly worst: (Witness & { readonly harm: Harm; readonly violation: Violation | undefined }) | undefined
-  readonly findings: readonly Finding[]
+  readonly worst: (Witness & { readonly harm: Harm }) | undefined
+  /** One for each property and cause. Those that clients see come first. */
+  readonly findings: readonly TimingFinding[]
   /** Those that some timing has used. */
   readonly exemptions: readonly Exemption[]
   /**
@@ -78,20 +77,13 @@ export interface TimingAdvice {
 const harmfulTimingsMax = 6
 
 /**
- * States that it may cost to remove needless steps, and the longest trace for which that is tried. Almost any fix
- * derails a long trace.
- */
-const dropping = { statesMax: 2_000, stepsMax: 500 } as const
-
-/**
  * Runs the settled timing, and then random ones for as long as `goesOn` says. Each is compared with the settled run for
  * harms, and examined for violations. `real` is the cluster of the file, and `fixed` is the same with the fixes of all
  * known bugs that were found so far.
  */
 export function searchTimings(settledTrace: IncidentTrace, options: TimingOptions): TimingResults {
   const { incident: settled } = settledTrace
-  const { selectProperties, named, explain, shouldStop } = options
-  const isVisible = (property: string): boolean => visibleProperties.includes(property) || named.includes(property)
+  const { selectProperties, named, isGoalSearch, shouldStop } = options
   const lengths = settled.events.map(
     ({ stepsBefore }, index) => (settled.events[index + 1]?.stepsBefore ?? settled.steps.length) - stepsBefore,
   )
@@ -99,59 +91,68 @@ export function searchTimings(settledTrace: IncidentTrace, options: TimingOption
     plan,
     fixes,
     properties: selectProperties(plan.ample.config),
+    blame: newIncidentBlamer(plan),
   })
   const real = prepare(settled.plan, [])
   let fixed = real
   const harms = { loss: 0, outage: 0 }
   const harmful: Record<Harm, Timing[]> = { loss: [], outage: [] }
-  const findings: Finding[] = []
+  const findings: TimingFinding[] = []
+  /** The keys of the findings that were examined in the real cluster. */
+  const examined = new Set<string>()
   const used = new Set<Exemption>()
-  let worst:
-    | { readonly timing: Timing; readonly harm: Harm; readonly property: string | undefined; readonly rank: number }
-    | undefined
+  let worst: { readonly timing: Timing; readonly harm: Harm } | undefined
 
-  const run = (
-    { plan, properties }: Cluster,
-    timing: Timing,
-    only?: readonly (string | undefined)[],
-    stops = shouldStop,
-  ): IncidentRun =>
+  const run = ({ plan, properties }: Cluster, timing: Timing, only?: string, stops = shouldStop): IncidentRun =>
     runIncident(plan, {
-      properties: properties.filter(({ name }) => only?.includes(name) ?? true),
+      properties: properties.filter((one) => only === undefined || one.name === only || isNotice(one)),
       named,
       skipsImpossible: true,
       timing,
       shouldStop: stops,
     })
 
-  /** Shrinks a timing while it violates a property, or has a harm, or both. */
-  function minimise(cluster: Cluster, found: Timing, property: string | undefined, harm?: Harm): Witness {
-    const fails = (candidate: Timing): boolean => {
-      const { violations, ending, isCutShort } = run(cluster, candidate, [property])
-      const isHarmed = harm === undefined || (!isCutShort && listHarms(ending, settled.ending).includes(harm))
-      return isHarmed && (property === undefined || violations.length > 0)
-    }
-    const timing = shrinkTiming(found, fails, shouldStop)
-    return {
-      timing,
-      trace: toTrace(
-        cluster.plan,
-        run(cluster, timing, [property], () => false),
+  function listIn({ plan }: Cluster, ran: IncidentRun): readonly RunFinding[] {
+    if (!isGoalSearch) return listIncidentFindings(plan, ran, named)
+    return ran.violations.map((violation) => {
+      const { property, length: step } = violation
+      return {
         property,
-      ),
-    }
+        says: `${property} is reached`,
+        cause: { kind: "within-guarantee" },
+        step,
+        violation,
+        records: [],
+      }
+    })
   }
 
-  /** Shrinks a violation, records it with the known bugs that explain it, and adds their fixes to `fixed`. */
-  function examine(cluster: Cluster, timing: Timing, property: string): void {
-    const witness = minimise(cluster, timing, property)
-    const { model, incident } = witness.trace
-    const violation = incident.violations[0] as Violation
-    const task = { model, properties: [witness.trace.property], violation, statesMax: dropping.statesMax, shouldStop }
-    const short = violation.length > dropping.stepsMax ? violation : shrinkByDroppingSteps(task)
-    const causes = explain(short, witness.trace)
-    findings.push({ ...witness, violation, isVisible: isVisible(property), causes, fixes: cluster.fixes })
-    const fixes = [...new Set([...fixed.fixes, ...causes.flatMap(({ without }) => without)])]
+  /** Shrinks a timing while its run is as wanted. The run checks only one property. */
+  function minimise(
+    cluster: Cluster,
+    found: Timing,
+    property: string,
+    isWanted: (ran: IncidentRun) => boolean,
+  ): Witness {
+    const timing = shrinkTiming(found, (candidate) => isWanted(run(cluster, candidate, property)), shouldStop)
+    const ran = run(cluster, timing, property, () => false)
+    return { timing, trace: toTrace(cluster.plan, ran, ran.violations[0]?.property) }
+  }
+
+  /** Records a finding with its cause. If that is a known bug, its fix is added to `fixed`. */
+  function examine(cluster: Cluster, timing: Timing, ran: IncidentRun, found: RunFinding): void {
+    const findSame = (one: IncidentRun) => listIn(cluster, one).find((other) => keyOf(other) === keyOf(found))
+    // Almost any fix derails a long timing, so one without a cause is shrunk before a bug is blamed.
+    const witness = options.fails(found)
+      ? minimise(cluster, timing, found.property, (one) => findSame(one) !== undefined)
+      : { timing, trace: toTrace(cluster.plan, ran, found.violation?.property) }
+    const shrunk = findSame(witness.trace.incident) ?? found
+    const blamed = isGoalSearch ? shrunk : cluster.blame(shrunk, witness.timing)
+    const trace = toTrace(cluster.plan, witness.trace.incident, blamed.violation?.property)
+    if (findings.every((one) => keyOf(one) !== keyOf(blamed)))
+      findings.push({ ...blamed, ...witness, trace, fixes: cluster.fixes })
+    const bugs = listReleaseBugs(cluster.plan.ample).filter(({ id }) => id === nameCause(blamed.cause))
+    const fixes = [...new Set([...fixed.fixes, ...collectFixes(bugs).map(({ text }) => text)])]
     if (fixes.length === fixed.fixes.length) return
     const { file, options: given } = real.plan
     fixed = prepare(
@@ -160,27 +161,26 @@ export function searchTimings(settledTrace: IncidentTrace, options: TimingOption
     )
   }
 
-  /** One violation leads to others, so only the first counts, and the first that clients see. */
-  const listMain = ({ violations }: IncidentRun): readonly string[] => {
-    const names = violations.map(({ property }) => property)
-    return [...new Set([...names.slice(0, 1), ...names.filter(isVisible).slice(0, 1)])]
-  }
-  /** Whether the property has a finding already that no known bug explains, so that it needs no further one. */
-  const isNew = (property: string): boolean =>
-    findings.some((one) => one.violation.property === property && one.causes.length === 0)
+  /** Whether a finding with the same property has no cause, so that no further one is needed. */
+  const isNew = ({ property }: RunFinding): boolean =>
+    findings.some((one) => one.property === property && isUnexplained(one))
 
-  /** Examines the violations of a timing. It then runs the timing again with the fixes, until those stop growing. */
+  /** Examines the findings of a timing. It then runs the timing again with the fixes, until those stop growing. */
   function judge(timing: Timing, ran: IncidentRun): void {
-    const main = listMain(ran)
-    for (const property of main)
-      if (findings.every((one) => one.violation.property !== property)) examine(real, timing, property)
-    for (let cluster = real; cluster !== fixed && !main.every(isNew); ) {
+    const main = listMain(listIn(real, ran))
+    for (const found of main.filter((one) => !examined.has(keyOf(one)))) {
+      examined.add(keyOf(found))
+      examine(real, timing, ran, found)
+    }
+    for (let cluster = real; cluster !== fixed && !main.filter(isUnexplained).every(isNew); ) {
       cluster = fixed
-      for (const property of listMain(run(cluster, timing))) if (!isNew(property)) examine(cluster, timing, property)
+      const again = run(cluster, timing)
+      for (const found of listMain(listIn(cluster, again)))
+        if (isUnexplained(found) && !isNew(found)) examine(cluster, timing, again, found)
     }
   }
 
-  /** Counts the harms of a timing, and keeps the worst. A loss ranks first, and then a violation that clients see. */
+  /** Counts the harms of a timing, and keeps the first of the worst. A loss ranks above an outage. */
   function compare(timing: Timing, ran: IncidentRun): void {
     const found = ran.isCutShort ? [] : listHarms(ran.ending, settled.ending)
     for (const harm of found) {
@@ -188,9 +188,8 @@ export function searchTimings(settledTrace: IncidentTrace, options: TimingOption
       if (harms[harm] <= harmfulTimingsMax) harmful[harm].push(timing)
     }
     const [harm] = found
-    const property = listMain(ran).find(isVisible)
-    const rank = 2 * Number(harm === "loss") + Number(property !== undefined)
-    if (harm !== undefined && rank > (worst?.rank ?? -1)) worst = { timing, harm, property, rank }
+    if (harm !== undefined && (worst === undefined || (harm === "loss" && worst.harm !== harm)))
+      worst = { timing, harm }
   }
 
   for (let tried = 0; options.goesOn(tried, findings) && !shouldStop(); tried += 1) {
@@ -203,21 +202,33 @@ export function searchTimings(settledTrace: IncidentTrace, options: TimingOption
     compare(timing, ran)
     judge(timing, ran)
   }
-  const found = { harms, findings, exemptions: [...used] }
-  const explained = findings.filter(({ causes }) => causes.length > 0)
+  const sorted = findings.toSorted((a, b) => rankFinding(a) - rankFinding(b))
+  const explained = findings.filter(({ cause }) => cause.kind === "known-bug")
   const isSettledExplained = explained.some(({ timing }) => timing.size === 0)
-  const adviseOnSettled = (): Advice => adviseOnIncident(settledTrace, isSettledExplained)
-  if (worst === undefined) return { ...found, worst, advise: () => ({ settled: adviseOnSettled(), worst: undefined }) }
-  const { harm, property } = worst
-  const witness = minimise(real, worst.timing, property, harm)
-  const isExplained = explained.some(({ violation }) => violation.property === property)
+  const witness = worst && findWorst(worst)
   return {
-    ...found,
-    worst: { ...witness, harm, violation: witness.trace.incident.violations[0] },
+    harms,
+    findings: sorted,
+    exemptions: [...used],
+    worst: witness,
     advise: () => ({
-      settled: adviseOnSettled(),
-      worst: adviseOnIncident(witness.trace, isExplained, [witness.timing, ...harmful[harm]]),
+      settled: adviseOnIncident(settledTrace, isSettledExplained),
+      worst:
+        witness &&
+        adviseOnIncident(
+          witness.trace,
+          explained.some(({ trace }) => trace === witness.trace),
+          [witness.timing, ...harmful[witness.harm]],
+        ),
     }),
+  }
+
+  /** The timing of a finding serves as the worst one too, if it has that harm. */
+  function findWorst({ timing, harm }: { readonly timing: Timing; readonly harm: Harm }): TimingResults["worst"] {
+    const isHarmed = (ran: IncidentRun): boolean =>
+      !ran.isCutShort && listHarms(ran.ending, settled.ending).includes(harm)
+    const own = sorted.find((one) => one.fixes.length === 0 && options.fails(one) && isHarmed(one.trace.incident))
+    return { ...(own ? { timing: own.timing, trace: own.trace } : minimise(real, timing, "", isHarmed)), harm }
   }
 }
 
@@ -226,4 +237,16 @@ interface Cluster {
   readonly plan: IncidentPlan
   readonly fixes: readonly string[]
   readonly properties: readonly Property<object>[]
+  readonly blame: ReturnType<typeof newIncidentBlamer>
+}
+
+const keyOf = ({ property, cause }: RunFinding): string => `${property} ${nameCause(cause)}`
+
+const isUnexplained = ({ cause }: RunFinding): boolean => cause.kind === "within-guarantee"
+
+/** One violation leads to others, so each cause counts once. Without a cause, so does the earliest violation. */
+function listMain(found: readonly RunFinding[]): readonly RunFinding[] {
+  const ofCauses = [...groupBy(found, ({ cause }) => nameCause(cause)).values()].map(([first]) => first)
+  const earliest = found.filter(isUnexplained).toSorted((a, b) => a.step - b.step)
+  return [...new Set([...ofCauses, ...earliest.slice(0, 1)])]
 }

@@ -100,6 +100,7 @@ export interface KraftChoices {
   ReadPartition: { partition: string; broker: number }
   ReassignPartition: { partition: string; replicas: ReadonlyArray<number> }
   ReassignReplica: { partition: string; from: number; to: number }
+  RebalanceLeader: { partition: string }
   ReceiveRecord: { call: string; broker: number }
   RefuseRecord: { producer: number }
   RegisterAgain: { broker: number }

@@ -71,6 +71,7 @@ export interface RealSettings {
     "auto.offset.reset"?: "earliest" | "latest" | "none"
     "log.flush.interval.messages"?: 1 | "1" | number | string
     "version"?: string
+    "auto.leader.rebalance.enable"?: false | "false" | true | "true"
     "eligible.leader.replicas.version"?: 0 | "0" | 1 | "1"
     "transactional.id"?: string
     "isolation.level"?: "read_committed" | "read_uncommitted"

@@ -3,45 +3,39 @@
 import * as fc from "fast-check"
 import { mixHash } from "../../engine/index.ts"
 import { type AnyArbitrary, isArbitrary } from "../../engine/random/portable-arbitrary.ts"
+import { assertPass } from "../../report/assert.ts"
+import { decide } from "../../report/decide.ts"
+import type { Report } from "../../report/report.ts"
+import { describeBounds } from "../../report/text.ts"
 import { countEvidenceNeeded, describeShortfall } from "../../search/changed-rules.ts"
 import type { Doubt } from "../../search/doubts.ts"
-import { formatBuild } from "../../support/build-id.ts"
-import { omitUndefined } from "../../support/collections.ts"
-import { invariant, QuorateError } from "../../support/errors.ts"
-import { checkOptionNames } from "../../support/known-options.ts"
+import { QuorateError } from "../../support/errors.ts"
 import { withLighterCompiler } from "../../support/lighter-compiler.ts"
 import { formatCount } from "../../support/text.ts"
-import type { TraceDirOption } from "../traces.ts"
-import { assertTrusted } from "../trust.ts"
-import { racingTwins } from "./cluster-runs.ts"
+import { type CheckOptions, commonOptions, readCheckOptions } from "../check-options.ts"
+import { describeUndecided, toReported } from "../trust.ts"
+import { assertBatch } from "./assert-batch.ts"
+import { twins } from "./cluster-runs.ts"
 import type { SimulatedModel } from "./events.ts"
-import { describeFailure } from "./failure-text.ts"
-import { isSimulation, linkOf } from "./links.ts"
-import { passes } from "./own-check.ts"
 import { RuleEvidence } from "./rule-evidence.ts"
 import { type Cover, RunCounts } from "./run-counts.ts"
+import { withoutSteps } from "./run-verdict.ts"
 import type { Simulation } from "./simulate.ts"
-import { checkStrictness } from "./strictness.ts"
 import { type AllowedLoss, SuiteJudge } from "./suite-judge.ts"
 
-export interface AssertRunsOptions<Name extends SimulatedModel = SimulatedModel> extends TraceDirOption {
+export interface AssertRunsOptions<Name extends SimulatedModel = SimulatedModel> extends CheckOptions {
   /** Your own assertion about a run. It fails by throwing, or by returning false. */
   readonly check?: (cluster: Simulation<Name>) => unknown
   /** Situations of your own by name, each with the least share of the runs that must have it, from 0 to 1. */
   readonly cover?: Readonly<Record<string, readonly [share: number, has: (cluster: Simulation<Name>) => boolean]>>
-  /** Fails on known bugs and allowed losses too: on all, or on those of a list. `"known-bugs"` and `"allowed-losses"` stand for all of one sort. */
-  readonly strict?: boolean | readonly string[]
   /** By default that of `fc.configureGlobal`, or else 100. A suite with a changed rule then adds runs, up to 1,000. */
-  readonly numRuns?: number
-  /** Another name for `numRuns`, as in `assertScenario`. */
-  readonly runs?: number
-  /** With `path`, it leads to the same failure again. By default each call has a new seed. */
-  readonly seed?: number
+  readonly runs?: number | undefined
+  /** With `seed`, it leads to the same failure again. By default each call has a new seed. */
   readonly path?: string
 }
 
 /** What the runs of a pass have done. */
-export interface RunsReport {
+export interface RunsReport extends Report {
   readonly seed: number
   readonly runs: number
   /** By name: how often each event has happened. */
@@ -58,137 +52,89 @@ export interface RunsReport {
   readonly allowedLosses: readonly (AllowedLoss & { readonly runs: number })[]
   /** By changed rule: the runs with races in which it made a difference. */
   readonly changedRules: Readonly<Record<string, number>>
-  /** What a pass does not show, such as a setting without effect, and the settings that a full search has varied. */
+  /** What a pass does not show: the bounds of Kafka's guarantee, settings without effect, and the settings that a full search has varied. */
   readonly notes: readonly string[]
 }
 
-/** With a changed rule, a suite goes on in batches of the usual size, up to the runs of a default `check`. */
-const runCounts = { usual: 100, withChangedRule: 1_000 } as const
+/** A run that aims at a weak setting is short, and has no event if there is none. With a changed rule, a suite goes on in batches of the usual size, up to the runs of a default `check`. */
+const runCounts = { aimed: 30, usual: 100, withChangedRule: 1_000 } as const
 
 /**
  * Checks the properties of each generated simulation, and your own `check`. A failure throws with the timeline of the shrunk run.
  * It also throws if the runs have checked nothing, such as a named property that none of them exercised. The result names the known
  * bugs and allowed losses that the runs have hit.
- * @example test("acknowledged records survive", () => { assertRuns(clusterRuns({ model: "kraft" }), { traceDir: "traces" }) })
+ * @example test("acknowledged records survive", () => { assertRuns(clusterRuns({ extends: "recommended" }), { traceDir: "traces" }) })
  */
 export function assertRuns<Name extends SimulatedModel>(
   runs: AnyArbitrary<Simulation<Name>>,
   options: NoInfer<AssertRunsOptions<Name>> = {},
 ): RunsReport {
-  const names = { check: true, cover: true, strict: true, numRuns: true, runs: true } as const
-  const given = checkOptionNames("assertRuns", options as unknown as AssertRunsOptions, {
-    ...names,
-    ...({ seed: true, path: true, traceDir: true } as const),
-  })
+  const names = { ...commonOptions, check: true, cover: true, path: true } as const
+  const given = readCheckOptions("assertRuns", options as unknown as AssertRunsOptions, names)
   checkArguments(runs, given)
   return withLighterCompiler(() => runSuite(runs as AnyArbitrary<Simulation>, given))
 }
 
-function runSuite(runs: AnyArbitrary<Simulation>, given: AssertRunsOptions): RunsReport {
-  const { check, cover = {}, strict = false, traceDir, path } = given
-  const numRuns = given.numRuns ?? given.runs ?? fc.readConfigureGlobal().numRuns
-  const suite = { judge: new SuiteJudge(strict), evidence: new RuleEvidence(), traceDir }
-  const counts = new RunCounts(cover as Cover)
-  // Only a basic search has a twin: an arbitrary with the same events and with races.
-  const twin = racingTwins.get(runs)
-  const seed = runBatch(suite, runs, {
-    parameters: { numRuns: numRuns ?? runCounts.usual, seed: given.seed, path },
-    check,
-    counts,
-    isEvidence: twin === undefined,
-  })
-  const tested = testChangedRules(suite, { runs: twin ?? runs, isTwin: !!twin }, numRuns, seed)
-  assertTrusted("assertRuns", [...counts.listDoubts(check !== undefined), ...tested.doubts])
-  const { notes, ...totals } = counts.report()
-  return {
-    seed,
-    ...totals,
-    knownBugs: [...suite.judge.knownBugs.values()].map(({ id, says }) => ({ id, says })),
-    runsWithKnownBugs: suite.judge.runsWithKnownBugs,
-    allowedLosses: [...suite.judge.losses.values()],
-    changedRules: tested.changedRules,
-    notes: [...notes, ...tested.notes],
-  }
+interface Suite extends Pick<CheckOptions, "traceDir"> {
+  readonly judge: SuiteJudge
+  readonly evidence: RuleEvidence
 }
 
-function checkArguments(runs: unknown, { cover = {}, strict, numRuns, runs: count }: AssertRunsOptions): void {
+function runSuite(runs: AnyArbitrary<Simulation>, given: AssertRunsOptions): RunsReport {
+  const { check, cover = {}, strict = false, traceDir, path } = given
+  const numRuns = given.runs ?? fc.readConfigureGlobal().numRuns
+  const suite = { judge: new SuiteJudge(strict), evidence: new RuleEvidence(), traceDir }
+  const { judge, evidence } = suite
+  const counts = new RunCounts(cover as Cover)
+  const { aim, racing: twin } = twins.get(runs) ?? {}
+  const firstSeed =
+    aim === undefined || path !== undefined
+      ? given.seed
+      : assertBatch(
+          suite,
+          aim(strict),
+          { parameters: { numRuns: runCounts.aimed, seed: given.seed } },
+          { purpose: "a weak setting" },
+        )
+  const seed = assertBatch(suite, runs, {
+    parameters: { numRuns: numRuns ?? runCounts.usual, seed: firstSeed, path },
+    check,
+    onPass(link) {
+      counts.add(link)
+      evidence.add(link, twin === undefined)
+    },
+  })
+  const tested = testChangedRules(suite, { runs: twin ?? runs, isTwin: !!twin }, numRuns, seed)
+  const doubts = toReported([...counts.listDoubts(check !== undefined), ...tested.doubts])
+  const decided = decide({
+    faults: "search",
+    findings: [...judge.tolerated.values()].map(withoutSteps),
+    accepted: judge.accepted,
+    doubts,
+  })
+  const { notes, ...totals } = counts.report()
+  const report = {
+    ...decided,
+    seed,
+    ...totals,
+    knownBugs: [...judge.knownBugs.values()],
+    runsWithKnownBugs: judge.runsWithKnownBugs,
+    allowedLosses: [...judge.losses.values()],
+    changedRules: tested.changedRules,
+    notes: [...describeBounds(decided), ...notes, ...tested.notes],
+  }
+  return assertPass(report, () => describeUndecided("assertRuns", report))
+}
+
+function checkArguments(runs: unknown, { cover = {} }: AssertRunsOptions): void {
   if (!isArbitrary(runs))
     throw new QuorateError("USAGE", "assertRuns: expected an arbitrary of simulations, such as clusterRuns(setup)")
-  if (numRuns !== undefined && count !== undefined)
-    throw new QuorateError("USAGE", "assertRuns: expected numRuns or runs, found both")
-  checkStrictness(strict)
   for (const [name, demand] of Object.entries(cover))
     if (!(Array.isArray(demand) && demand[0] >= 0 && demand[0] <= 1 && typeof demand[1] === "function"))
       throw new QuorateError(
         "USAGE",
         `assertRuns: cover["${name}"]: expected a share from 0 to 1 and a function, such as [0.1, (cluster) => …]`,
       )
-}
-
-interface Suite extends TraceDirOption {
-  readonly judge: SuiteJudge
-  readonly evidence: RuleEvidence
-}
-
-interface Batch {
-  readonly parameters: {
-    readonly numRuns: number
-    readonly seed: number | undefined
-    readonly path?: string | undefined
-  }
-  readonly check?: AssertRunsOptions["check"]
-  readonly counts?: RunCounts
-  /** Whether its runs count as a test of a changed rule. */
-  readonly isEvidence: boolean
-  /** Set for runs that were added to a suite: the seed of that suite. */
-  readonly suiteSeed?: number
-}
-
-/** Throws at a failure, and otherwise returns the seed. */
-function runBatch({ judge, evidence, traceDir }: Suite, runs: AnyArbitrary<Simulation>, batch: Batch): number {
-  const { parameters, check, counts, isEvidence, suiteSeed } = batch
-  let isShrinking = false
-  const holds = fc.property(runs as unknown as fc.Arbitrary<Simulation>, (cluster) => {
-    const link = linkOfRun(cluster)
-    const isCounted = !isShrinking
-    // This stays set if the run fails, also by throwing.
-    isShrinking = true
-    if (judge.fails(link, isCounted) || !passes(check, cluster)) return false
-    if (!isCounted) return true
-    counts?.add(link)
-    evidence.add(link, isEvidence)
-    isShrinking = false
-    return true
-  })
-  const runsBefore = judge.runs
-  const first = fc.check(holds, omitUndefined(parameters))
-  // Known bugs are named only after the batch. That can show that a run which passed had a new violation after all.
-  // That run is then generated again by its number, so that fast-check shrinks it.
-  const doubted = first.failed ? undefined : judge.nameKnownBugs()
-  if (!first.failed && doubted === undefined) return first.seed
-  const skipped = Number.parseInt(parameters.path ?? "0", 10) + (doubted ?? 0) - runsBefore
-  const details = first.failed ? first : fc.check(holds, { seed: first.seed, path: String(skipped), numRuns: 1 })
-  invariant(details.failed, "the same seed generates the same run")
-  const { counterexample, errorInstance: cause, seed, counterexamplePath: path } = details
-  if (cause instanceof QuorateError) throw cause
-  if (counterexample === null) throw new Error(fc.defaultReportMessage(details))
-  const link = linkOfRun(counterexample[0])
-  const failure = judge.failureOf(link)
-  const lines = [
-    ...(failure ? [] : [`Your check fails: ${cause instanceof Error ? cause.message : String(cause)}`]),
-    ...describeFailure(link, failure, traceDir),
-    suiteSeed === undefined
-      ? `Found after ${formatCount(details.numRuns, "run")}. To see it again: ${JSON.stringify({ seed, path })} (${formatBuild()})`
-      : `Found in the runs that were added for a changed rule. To see it again: ${JSON.stringify({ seed: suiteSeed })} (${formatBuild()})`,
-  ]
-  throw new Error(lines.join("\n"), failure ? {} : { cause })
-}
-
-function linkOfRun(value: unknown): ReturnType<typeof linkOf> {
-  if (isSimulation(value)) return linkOf(value, "assertRuns")
-  const says =
-    "expected an arbitrary of simulations, such as clusterRuns(setup). For protocol steps, use assertScenario or assertModel"
-  throw new QuorateError("USAGE", `assertRuns: ${says}`)
 }
 
 /**
@@ -211,7 +157,12 @@ function testChangedRules(
   let made = first
   while (made < most && listRare().length > 0) {
     const parameters = { numRuns: Math.min(runCounts.usual, most - made), seed: mixHash(seed, made + 1) }
-    runBatch(suite, runs, { parameters, isEvidence: true, suiteSeed: seed })
+    assertBatch(
+      suite,
+      runs,
+      { parameters, onPass: (link) => suite.evidence.add(link, true) },
+      { purpose: "a changed rule", seed },
+    )
     made += parameters.numRuns
   }
   const doubts = listRare().flatMap(([rule, count]): readonly Doubt[] =>

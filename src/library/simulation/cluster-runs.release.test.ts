@@ -2,6 +2,7 @@ import * as fc from "fast-check"
 import { assertRuns, clusterRuns, clusterSetups } from "quorate"
 import { expect, test } from "vitest"
 import { findShrunk, knownBugs } from "../../../test/helpers/library/generated-bugs.ts"
+import { minIsrOne } from "../../../test/helpers/library/setups.ts"
 import { unsafeRules } from "../../../test/helpers/library/unsafe-rules.ts"
 
 test.each(knownBugs)("19 of 20 seeds find $name, and shrink it to six events in the smallest cluster", (bug) => {
@@ -13,6 +14,8 @@ test.each(knownBugs)("19 of 20 seeds find $name, and shrink it to six events in 
   expect(small.length, JSON.stringify(found)).toBeGreaterThanOrEqual(19)
 })
 
+const accepting = (model: string) => (model === "zookeeper" ? {} : { allowedLosses: minIsrOne })
+
 const flatten = (config: unknown) => ({
   ...(config as object),
   kafka: undefined,
@@ -20,7 +23,12 @@ const flatten = (config: unknown) => ({
 })
 
 test.each(["kraft", "cluster", "zookeeper"] as const)("the correct rules of %s pass 5,000 runs", (model) => {
-  expect(assertRuns(clusterRuns(clusterSetups({ model })), { seed: 1, numRuns: 5_000 }).runs).toBe(5_000)
+  expect(
+    assertRuns(clusterRuns(clusterSetups({ model, ...accepting(model) }), { search: "basic" }), {
+      seed: 1,
+      numRuns: 5_000,
+    }).runs,
+  ).toBe(5_000)
 })
 
 /** A cluster with Zab takes over ten minutes on a free core, and these tests run at the lowest priority. */
@@ -33,23 +41,29 @@ test.each([
     ["zookeeper", { zookeeper: { grain } }] as const,
   ]),
 ])("the correct rules of %s pass 5,000 runs of the full search with %j", { timeout: longSearchMs }, (model, config) => {
-  const runs = clusterRuns(clusterSetups({ model, config } as never), { search: "full" })
+  const runs = clusterRuns(clusterSetups({ model, config, ...accepting(model) } as never))
   expect(assertRuns(runs, { seed: 21, numRuns: 5_000 }).runs).toBe(5_000)
 })
 
-test("no unsafe rule passes the README's suite, and 1,000 runs find three of the four", () => {
+test("no unsafe rule passes a suite of small clusters, and 1,000 runs find three of the four", () => {
   const verdicts = Object.values(unsafeRules).map((rules) => {
     const setups = fc.tuple(fc.integer({ min: 2, max: 4 }), fc.integer({ min: 1, max: 2 })).map(([brokers, minIsr]) => {
       const kafka = { brokers, "default.replication.factor": 2, "min.insync.replicas": minIsr }
-      return { model: "kraft", config: { kafka }, rules, properties: ["acknowledged-records-survive"] } as const
+      return {
+        model: "kraft",
+        config: { kafka },
+        rules,
+        allowedLosses: minIsrOne,
+        properties: ["acknowledged-records-survive"],
+      } as const
     })
     try {
-      assertRuns(clusterRuns(setups, { search: "full" }), { seed: 1, numRuns: 1_000 })
+      assertRuns(clusterRuns(setups), { seed: 1, numRuns: 1_000 })
       return "passed"
     } catch (error) {
-      return /^Property .* is violated/.test((error as Error).message) ? "violated" : (error as Error).message
+      return /^Property .* is violated/m.test((error as Error).message) ? "violated" : (error as Error).message
     }
   })
-  expect(verdicts.filter((one) => one !== "violated" && !one.startsWith("assertRuns is undecided"))).toEqual([])
+  expect(verdicts.filter((one) => one !== "violated" && !one.startsWith("? undecided"))).toEqual([])
   expect(verdicts.filter((one) => one === "violated").length).toBeGreaterThanOrEqual(3)
 })

@@ -19,11 +19,13 @@ import { describe, expect, test } from "vitest"
 import { storedPartitions } from "../../../properties/kafka/stored-partitions.ts"
 import { systems } from "../../../properties/systems.ts"
 import { findShrunk, knownBugs } from "../../../test/helpers/library/generated-bugs.ts"
+import { recommended } from "../../../test/helpers/library/setups.ts"
 import { expectFailureTranscript } from "../../../test/helpers/transcript.ts"
 import { loadIncident } from "../../incidents/load.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { readDocument } from "../../support/yaml/document.ts"
 
+const basic = { search: "basic" } as const
 const folder = mkdtempSync(join(tmpdir(), "quorate-"))
 
 test.each(knownBugs)("$name is found, and shrinks to a few events in the smallest cluster", (bug) => {
@@ -33,7 +35,7 @@ test.each(knownBugs)("$name is found, and shrinks to a few events in the smalles
 })
 
 describe.each(["kraft", "cluster", "zookeeper"] as const)("%s", (model) => {
-  const withDisks = clusterRuns(clusterSetups({ model }), { weights: { "lose-disk": 2 }, maxEvents: 10 })
+  const withDisks = clusterRuns(clusterSetups({ model }), { ...basic, weights: { "lose-disk": 2 }, maxEvents: 10 })
 
   test("a generated run, saved as an incident file, ends in the same cluster", () => {
     const visible = (state: object) =>
@@ -62,16 +64,18 @@ describe.each(["kraft", "cluster", "zookeeper"] as const)("%s", (model) => {
   })
 
   test("few generated events change nothing, and most blind ones are possible", () => {
-    const results = fc.sample(clusterRuns({ model }), { seed: 1, numRuns: 15 }).flatMap((cluster) => cluster.results)
+    const setup = { model, extends: "recommended" }
+    const results = fc.sample(clusterRuns(setup, basic), { seed: 1, numRuns: 15 }).flatMap((cluster) => cluster.results)
     expect(results.filter(({ outcome }) => outcome === "needless").length / results.length).toBeLessThan(0.05)
-    const blind = fc.sample(clusterEvents({ model }, { fast: 0 }), { seed: 1, numRuns: 60 })
-    const start = simulate({ model })
+    const blind = fc.sample(clusterEvents(setup, { fast: 0 }), { seed: 1, numRuns: 60 })
+    const start = simulate(setup)
     expect(blind.filter((event) => step(start, event).result.outcome !== "impossible").length).toBeGreaterThan(30)
   })
 })
 
 test("a failure of a test's own assertion prints its timeline, also under fc.assert", async () => {
-  const runs = clusterRuns({ model: "kraft" })
+  const config = { kafka: { acks: 1, retries: 0 } } as const
+  const runs = clusterRuns({ ...recommended, config, allowedLosses: { weakAcks: ["affected"] } }, basic)
   const check = (cluster: Parameters<typeof lostRecords>[0]) => void expect(lostRecords(cluster), "lost").toEqual([])
   expect(() => fc.assert(fc.property(runs, check), { seed: 1 })).toThrow(/Event 1: .*Lost: r\d/s)
   const suite = () => assertRuns(runs, { seed: 1, check, traceDir: folder })
@@ -82,23 +86,23 @@ test("a failure of a test's own check is not replayed without that check", () =>
   const traceDir = join(folder, "own")
   const check = ({ results }: { results: readonly { event: string }[] }) =>
     results.every(({ event }) => event !== "crash 2")
-  expect(() => assertRuns(clusterRuns({ model: "kraft" }), { seed: 1, check, traceDir })).toThrow("Your check fails")
+  expect(() => assertRuns(clusterRuns(recommended, basic), { seed: 1, check, traceDir })).toThrow("Your check fails")
   expect(() => assertTraces(traceDir)).toThrow("Pass that check")
   expect(assertTraces(traceDir, { check, expect: "violated" })).toHaveLength(1)
 })
 
 test("a pass gives the share of the runs that exercised each main property, and of its own situations", () => {
   const cover = { "a list": [0.5, ({ events }: { events: readonly unknown[] }) => events.some(Array.isArray)] } as const
-  const { shares } = assertRuns(clusterRuns({ model: "kraft" }), { seed: 1, numRuns: 20, cover })
+  const { shares } = assertRuns(clusterRuns(recommended, basic), { seed: 1, numRuns: 20, cover })
   for (const name of ["acknowledged-records-survive", "one-leader-per-epoch", "a list"])
     expect(shares[name]).toBeGreaterThan(0.1)
 })
 
 test.each([
-  [() => assertRuns(clusterRuns({ model: "kraft" }), { check: async () => {} }), "check must not be async"],
-  [() => assertRuns(clusterRuns({ model: "kraft" }), { check: lostRecords }), "expected true, false or nothing"],
+  [() => assertRuns(clusterRuns(recommended, basic), { check: async () => {} }), "check must not be async"],
+  [() => assertRuns(clusterRuns(recommended, basic), { check: lostRecords }), "expected true, false or nothing"],
   [
-    () => assertRuns(clusterRuns({ model: "kraft" }), { cover: { lost: [1, lostRecords as never] } }),
+    () => assertRuns(clusterRuns(recommended, basic), { cover: { lost: [1, lostRecords as never] } }),
     "returns true or false",
   ],
   [() => fc.sample(clusterRuns({ model: "kraft" }, { weights: { crahs: 1 } as never })), "did you mean crash?"],

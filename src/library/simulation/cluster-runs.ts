@@ -11,21 +11,24 @@ import {
   type Drawn,
   isArbitrary,
   type PortableArbitrary,
+  shrinksOf,
 } from "../../engine/random/portable-arbitrary.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { checkOptionNames } from "../../support/known-options.ts"
-import { type ClusterFilesSetup, readClusterFiles } from "./cluster-files.ts"
+import type { Strictness } from "../strictness.ts"
 import { drawEvent, listOffers } from "./draw-event.ts"
 import { drawRacingRun, type RacingOptions } from "./draw-racing-run.ts"
 import { drawSettledRun, listLengthMax, toItem } from "./draw-settled-run.ts"
 import type { EventName, EventsOf, SimulatedModel } from "./events.ts"
 import { favourSmall } from "./favour-small.ts"
-import { endOf, linkOf } from "./links.ts"
+import { endOf, isSimulation, linkOf } from "./links.ts"
 import { searchNearDifference } from "./near-differences.ts"
+import { provenanceOf, provenances } from "./provenance.ts"
+import { readSetup, type SetupOrScenario } from "./read-setup.ts"
 import { type Origin, RunStarts, unvaried, type Variation } from "./run-start.ts"
-import type { SimulationSetup } from "./setup.ts"
 import { type GeneratedRun, listSmallerRuns, type RunSource } from "./shrink-run.ts"
 import type { Simulation } from "./simulate.ts"
+import { drawAimedRun } from "./weak-settings.ts"
 import type { GivenWeights } from "./weights.ts"
 
 export interface EventOptions<Name extends SimulatedModel = SimulatedModel> {
@@ -39,9 +42,9 @@ export interface EventOptions<Name extends SimulatedModel = SimulatedModel> {
 
 export interface ClusterRunOptions<Name extends SimulatedModel = SimulatedModel> extends EventOptions<Name> {
   /**
-   * - `basic`, the default: crashes, network partitions and topic changes, after which the cluster settles.
-   * - `full`: every fault and request of the model, with races. It checks each guarantee besides those that the setup names, and varies
-   *   what the setup leaves open, such as the clients and the level of detail.
+   * - `full`, the default: every fault and request of the model, with races. It checks each guarantee besides those that the setup names,
+   *   and varies what is no setting of Kafka, such as the level of detail.
+   * - `basic`: crashes, network partitions and topic changes, after which the cluster settles.
    */
   readonly search?: "basic" | "full"
   /** A run has from half of this many events up to all of them. By default 20, and 48 in an ensemble, whose events cost less. At most 1,000. */
@@ -65,14 +68,14 @@ const readWeights = (caller: string, { weights = {}, otherWeights = 1 }: EventOp
  * `check` skips those that are impossible.
  * @example fc.commands([clusterEvents(setup).map((event) => new Apply(event))])
  */
-export function clusterEvents<Name extends SimulatedModel>(
-  setup: SimulationSetup<Name> | ClusterFilesSetup<Name>,
+export function clusterEvents<Name extends SimulatedModel = "kraft">(
+  setup: SetupOrScenario<Name>,
   options: NoInfer<EventOptions<Name>> = {},
 ): PortableArbitrary<EventsOf<Name>> {
   const given = checkOptionNames("clusterEvents", options as EventOptions, eventOptions)
   const fast = checkNumber("clusterEvents", "fast", given.fast ?? 0.3, 0, 1)
   const starts = new RunStarts("clusterEvents", readWeights("clusterEvents", given), false)
-  const { start, weights } = starts.start(readClusterFiles("clusterEvents", setup as SimulationSetup), unvaried)
+  const { start, weights } = starts.start(readSetup("clusterEvents", setup), unvaried)
   const drawn = (list: readonly string[]): Drawn<EventsOf<Name>, readonly string[]> => ({
     value: toItem(list) as EventsOf<Name>,
     context: list,
@@ -92,71 +95,133 @@ export function clusterEvents<Name extends SimulatedModel>(
   )
 }
 
-/** How a run was generated. */
-export interface Provenance {
-  /** The events that the user has given a weight. */
-  readonly wanted: readonly string[]
-  readonly variation: Variation
-  /** The number of first events that were not generated, because the run starts from a simulation. */
-  readonly givenEvents: number
+/** The arbitraries with which `assertRuns` adds to the runs of one. */
+interface Twins {
+  /** Runs that show what the weak settings of the same setups cost. */
+  aim(strict: Strictness): AnyArbitrary<Simulation>
+  /** For a basic search: the same events with races, to test a changed rule. */
+  readonly racing: AnyArbitrary<Simulation> | undefined
 }
 
-export const provenances = new WeakMap<Simulation, Provenance>()
-
-/** By arbitrary of a basic search: one with the same events and with races. A changed rule is also tested with that. */
-export const racingTwins = new WeakMap<object, AnyArbitrary<Simulation>>()
+export const twins = new WeakMap<object, Twins>()
 
 /**
  * A fast-check arbitrary of simulations: a setup after random failures, network partitions, requests and topic changes. It generates only
  * events that are possible. A failure shrinks to few events in a small cluster, and prints its timeline. With a simulation in place of a
  * setup, each run begins with that simulation's events.
- * @example assertRuns(clusterRuns(clusterSetups({ model: "kraft" }), { search: "full" }))
+ * @example assertRuns(clusterRuns(clusterSetups({ extends: "recommended" })))
  */
-export function clusterRuns<Name extends SimulatedModel>(
+export function clusterRuns<Name extends SimulatedModel = "kraft">(
   setups:
-    | SimulationSetup<Name>
-    | ClusterFilesSetup<Name>
+    | SetupOrScenario<Name>
     | Simulation<Name>
-    | AnyArbitrary<SimulationSetup<Name>>
+    | AnyArbitrary<SetupOrScenario<Name>>
     | AnyArbitrary<Simulation<Name>>,
   options: NoInfer<ClusterRunOptions<Name>> = {},
 ): PortableArbitrary<Simulation<Name>> {
   const names = { ...eventOptions, search: true, maxEvents: true } as const
   const given = checkOptionNames("clusterRuns", options as ClusterRunOptions, names)
-  const { search = "basic" } = given
+  const { search = "full" } = given
   if (search !== "basic" && search !== "full")
     throw new QuorateError("USAGE", `clusterRuns: search: expected "basic" or "full", found ${search}`)
-  const origins = readClusterFiles("clusterRuns", setups as Origin | AnyArbitrary<Origin>)
-  const runs = generateRuns(origins, given, search === "full")
-  if (search === "basic") racingTwins.set(runs, generateRuns(origins, given, true))
-  return runs as unknown as PortableArbitrary<Simulation<Name>>
+  const origins = isArbitrary(setups) ? mapArbitrary(setups as AnyArbitrary<unknown>, readOrigin) : readOrigin(setups)
+  const generate = (style: Style): PortableArbitrary<Simulation> => generateRuns(origins, given, style)
+  const runs = generate(search === "full" ? "racing" : "settled")
+  const aim = (strict: Strictness): AnyArbitrary<Simulation> => generate({ strict })
+  twins.set(runs, { aim, racing: search === "basic" ? generate("racing") : undefined })
+  return passOnAim(runs, aim, (run) => [run]) as unknown as PortableArbitrary<Simulation<Name>>
 }
+
+/**
+ * Gives the aimed runs to the arbitraries that `map` and `filter` derive. `derive` applies the user's functions so far,
+ * and returns no value for a run that they reject. Such a run loses its events.
+ */
+function passOnAim<T>(
+  runs: PortableArbitrary<T>,
+  aim: Twins["aim"],
+  derive: (run: Simulation) => readonly T[],
+): PortableArbitrary<T> {
+  const [map, filter] = [runs.map.bind(runs), runs.filter.bind(runs)]
+  function register<U>(derived: PortableArbitrary<U>, next: (run: Simulation) => readonly U[]): PortableArbitrary<U> {
+    function change(run: Simulation): Simulation {
+      const start = provenanceOf(linkOf(run, "step"))?.given.cluster ?? run
+      const [changed] = run.results.length > start.results.length ? next(run) : []
+      return isSimulation(changed) ? changed : start
+    }
+    twins.set(derived, { aim: (strict) => mapArbitrary(aim(strict), change), racing: undefined })
+    return passOnAim(derived, aim, next)
+  }
+  return Object.assign(runs, {
+    map: <U>(mapper: (value: T) => U, unmapper?: (value: unknown) => T) =>
+      register(map(mapper, unmapper), (run) => derive(run).map((value) => mapper(value))),
+    filter: (keeps: (value: T) => boolean) =>
+      register(filter(keeps), (run) => derive(run).filter((value) => keeps(value))),
+  })
+}
+
+const readOrigin = (given: unknown): Origin => (isSimulation(given) ? given : readSetup("clusterRuns", given))
+
+/** The `map` of an arbitrary, which the one of another copy of fast-check may lack. */
+function mapArbitrary<From, To>(arbitrary: AnyArbitrary<From>, change: (value: From) => To): AnyArbitrary<To> {
+  const mapped = (context: Drawn<From, unknown>): Drawn<To, Drawn<From, unknown>> => ({
+    value: change(context.value),
+    context,
+  })
+  return createArbitrary(
+    (random, bias) => mapped(arbitrary.generate(random, bias)),
+    function* ({ context }) {
+      for (const smaller of shrinksOf(arbitrary, context)) yield mapped(smaller)
+    },
+  )
+}
+
+/** The third aims at weak settings. */
+type Style = "settled" | "racing" | { readonly strict: Strictness }
 
 function generateRuns(
   origins: Origin | AnyArbitrary<Origin>,
   options: ClusterRunOptions,
-  hasRaces: boolean,
+  style: Style,
 ): PortableArbitrary<Simulation> {
   const fast = checkNumber("clusterRuns", "fast", options.fast ?? 0.3, 0, 1)
   const { maxEvents } = options
   const most =
     maxEvents === undefined ? undefined : Math.floor(checkNumber("clusterRuns", "maxEvents", maxEvents, 1, 1_000))
+  const isFull = options.search !== "basic"
   const weights = readWeights("clusterRuns", options)
   const wanted = Object.keys(weights.named).filter((name) => weights.named[name])
-  const starts = new RunStarts("clusterRuns", weights, options.search === "full")
+  const starts = new RunStarts("clusterRuns", weights, isFull)
   const arbitrary = (isArbitrary(origins) ? origins : undefined) as AnyArbitrary<Origin> | undefined
 
   function drawIn(origin: Drawn<Origin, unknown>, variation: Variation, chance: Chance): GeneratedRun {
     const start = starts.start(origin.value, variation)
+    if (typeof style === "object")
+      return {
+        value: drawAimedRun(start, isFull && fast > 0, style.strict),
+        context: { origin, variation },
+      }
     const drawCount = (limit: number): number => limit - chance.below(Math.floor(limit / 2) + 1)
     const { isAboutQuorum = false, focus } = variation
     const drawWithRaces = (racing: RacingOptions): Simulation =>
       searchNearDifference(drawRacingRun(start, racing, chance), start, racing, chance)
-    const value = hasRaces
-      ? drawWithRaces({ count: most && drawCount(most), fast, wanted, isAboutQuorum, focus })
-      : drawSettledRun(start, drawCount(most ?? (start.start.setup.model === "zookeeper" ? 48 : 20)), fast, chance)
-    provenances.set(value, { wanted, variation, givenEvents: start.start.results.length })
+    const value =
+      style === "racing"
+        ? drawWithRaces({ count: most && drawCount(most), fast, wanted, isAboutQuorum, focus })
+        : drawSettledRun(start, drawCount(most ?? (start.start.setup.model === "zookeeper" ? 48 : 20)), fast, chance)
     return { value, context: { origin, variation } }
+  }
+
+  function withProvenance(run: GeneratedRun): GeneratedRun {
+    const { origin, variation } = run.context
+    const start = linkOf(starts.start(origin.value, variation).start, "step")
+    const earlier = isSimulation(origin.value) ? provenanceOf(linkOf(origin.value, "step")) : undefined
+    provenances.set(linkOf(run.value, "step"), {
+      wanted,
+      variation,
+      isDefaultSearch: options.search === undefined,
+      given: earlier?.given ?? start,
+    })
+    return run
   }
 
   const source: RunSource = { starts, arbitrary, drawIn }
@@ -164,9 +229,12 @@ function generateRuns(
     (random, bias) => {
       const drawn = arbitrary?.generate(random, bias) ?? { value: origins as Origin, context: undefined }
       const chance = newChance(random)
-      const origin = arbitrary && options.search === "full" ? favourSmall(arbitrary, drawn, bias, chance) : drawn
-      return drawIn(origin, starts.drawVariation(origin.value, chance), chance)
+      const origin = arbitrary && isFull && style === "racing" ? favourSmall(arbitrary, drawn, bias, chance) : drawn
+      const variant = typeof style === "object" ? unvaried : starts.drawVariant(origin.value, chance)
+      return withProvenance(drawIn(origin, { ...variant, ...starts.drawGuess(origin.value, chance) }, chance))
     },
-    (run) => listSmallerRuns(source, run),
+    function* (run) {
+      for (const smaller of listSmallerRuns(source, run)) yield withProvenance(smaller)
+    },
   )
 }

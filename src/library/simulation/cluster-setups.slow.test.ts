@@ -84,6 +84,14 @@ test.each<[object, SizeRanges, string]>([
   expect(listSizes(withKafka(kafka), ranges).join(" ")).toBe(sizes)
 })
 
+test("the recommended setup varies only its brokers, unless a range says otherwise", () => {
+  const setup = { model: "kraft", extends: "recommended" } as const
+  expect([listSizes(setup), listSizes(setup, { brokers: [2, 3] })]).toEqual([
+    ["332", "432"],
+    ["222", "332"],
+  ])
+})
+
 test("a default range leaves out the sizes that lack the leader or do not fit the groups", () => {
   expect(listSizes({ model: "kraft", leader: 4 }).join(" ")).toBe("421 422 431 432")
   expect(

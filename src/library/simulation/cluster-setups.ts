@@ -1,10 +1,12 @@
 import type { RandomSource } from "../../engine/random/generate/picker.ts"
 import { createArbitrary, type Drawn, type PortableArbitrary } from "../../engine/random/portable-arbitrary.ts"
 import { withValue } from "../../formats/spec/profiled-config.ts"
+import { recommendedSettings } from "../../model/broker/known-settings/defaults.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { checkOptionNames } from "../../support/known-options.ts"
 import { partAt } from "../../support/validate.ts"
 import type { SimulatedModel } from "./events.ts"
+import { readSetup, type SetupOrScenario } from "./read-setup.ts"
 import { noExtras, prepare, type SimulationSetup } from "./setup.ts"
 import {
   findConflict,
@@ -21,8 +23,14 @@ export type { SizeRanges }
 
 type Varying = readonly (readonly [Size, Range])[]
 
-const defaultRanges = (model: SimulatedModel): SizeRanges =>
-  model === "zookeeper" ? { voters: [3, 5] } : { brokers: [2, 4], replicationFactor: [2, 3], minInsyncReplicas: [1, 2] }
+function defaultRanges({ model, extends: base }: Pick<SimulationSetup, "model" | "extends">): SizeRanges {
+  if (model === "zookeeper") return { voters: [3, 5] }
+  if (base === undefined) return { brokers: [2, 4], replicationFactor: [2, 3], minInsyncReplicas: [1, 2] }
+  const { "default.replication.factor": replicas = 1, "min.insync.replicas": inSync = 1 } = recommendedSettings({
+    isBefore: () => false,
+  })
+  return { brokers: [replicas, 4], replicationFactor: [replicas, replicas], minInsyncReplicas: [inSync, inSync] }
+}
 
 const pathsOf = (model: SimulatedModel): Record<Size, readonly string[]> => ({
   brokers: ["kafka", "brokers"],
@@ -35,21 +43,22 @@ const refusal = (message: string): QuorateError => new QuorateError("USAGE", `cl
 
 /**
  * A fast-check arbitrary of setups of several sizes, which shrinks to the smallest. By default a cluster has 2 to 4 brokers, 2 or 3
- * replicas and min.insync.replicas 1 or 2, and an ensemble 3 to 5 servers. A size that `setup` has does not vary. The defaults
+ * replicas and min.insync.replicas 1 or 2, and an ensemble 3 to 5 servers. With `extends: "recommended"`, only the brokers vary, from 3
+ * to 4. A size that `setup` has does not vary. The defaults
  * give way to your ranges and values. It throws at once if some value of your ranges could not occur.
- * @example clusterSetups({ model: "kraft" }, { brokers: [2, 5], voters: [1, 3] })
+ * @example clusterSetups({ extends: "recommended" }, { brokers: [3, 5], voters: [1, 3] })
  */
-export function clusterSetups<Name extends SimulatedModel>(
-  setup: SimulationSetup<Name>,
+export function clusterSetups<Name extends SimulatedModel = "kraft">(
+  base: SetupOrScenario<Name>,
   ranges: SizeRanges = {},
 ): PortableArbitrary<SimulationSetup<Name>> {
-  if (typeof setup?.model !== "string") throw refusal('expected a setup, such as { model: "kraft" }')
+  const setup = readSetup("clusterSetups", base)
   const names = { brokers: true, replicationFactor: true, minInsyncReplicas: true, voters: true } as const
   const given: SizeRanges = Object.fromEntries(
     Object.entries(checkOptionNames("clusterSetups", ranges, names)).filter(([, range]) => range !== undefined),
   )
   const paths = pathsOf(setup.model)
-  const written = partAt(readWrittenSetup(setup as SimulationSetup).data, ["config"])
+  const written = partAt(readWrittenSetup(setup).data, ["config"])
   const limits = findKafkaLimits(partAt(written, ["kafka"]))
   const fixed = { ...limits.fixed, voters: describeFixedVoters(written, paths.voters) }
   for (const [size, range] of Object.entries(given)) checkRange(setup.model, size as Size, range, fixed[size as Size])
@@ -63,7 +72,7 @@ export function clusterSetups<Name extends SimulatedModel>(
     )
     return { value: { ...setup, config } as SimulationSetup<Name>, context: sizes }
   }
-  const wanted = Object.entries({ ...defaultRanges(setup.model), ...given }) as [Size, Range][]
+  const wanted = Object.entries({ ...defaultRanges(setup), ...given }) as [Size, Range][]
   const varying = narrowRanges(
     wanted.filter(([size]) => fixed[size] === undefined),
     given,

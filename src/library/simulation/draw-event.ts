@@ -14,7 +14,7 @@ import { findWord } from "../../incidents/events/vocabulary.ts"
 import type { KafkaConfig } from "../../incidents/plan/cluster.ts"
 import { isKafkaState } from "../../incidents/result/loss-watch.ts"
 import type { AppliedEvent } from "../../incidents/run/simulation.ts"
-import { partitionName } from "../../model/broker/index.ts"
+import { partitionName, producerAcks } from "../../model/broker/index.ts"
 import { upTo } from "../../model/up-to.ts"
 import { leaderServer, type ZooKeeperState } from "../../model/zookeeper/index.ts"
 import { partAt } from "../../support/validate.ts"
@@ -157,10 +157,9 @@ function kafkaArguments(
   const ask = <T>(list: readonly T[]): readonly T[] => (isBlind || hasController(state) ? list : [])
   const where = (isWanted: (one: (typeof stored)[number]) => unknown): readonly string[] =>
     ask(stored.flatMap((one) => (isBlind || (!one.isBeingDeleted && isWanted(one)) ? one.partition : [])))
-  // An idempotent producer always waits for all replicas.
-  const acks = (kafka.producer === "idempotent" ? ["all"] : kafka.acks)
+  const acks = producerAcks(kafka)
     .filter((one) => one !== "0" || kafka.acks.length === 1)
-    .map((one) => (one === "all" ? "" : `acks=${one}`))
+    .map((one) => (one === "all" && producerAcks(kafka)[0] === one ? "" : `acks=${one}`))
   const isDefault =
     partitions.length === 1 && names.length === 1 && kafka.topics[names[0] as string]?.expandsTo === undefined
   const ofClient = kafka.clients === 0 ? [] : isDefault ? [""] : partitions

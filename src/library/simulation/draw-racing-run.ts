@@ -13,8 +13,8 @@ import { cached } from "../../support/collections.ts"
 import { partAt } from "../../support/validate.ts"
 import { listOffers, type Offers } from "./draw-event.ts"
 import { guaranteesOf } from "./guarantees.ts"
-import { judgeRun } from "./judge-run.ts"
 import { endOf, firstStateOf, linkOf, type SimulationLink } from "./links.ts"
+import { showsBug } from "./run-findings.ts"
 import type { EventKind, RunStart } from "./run-start.ts"
 import { type Simulation, step } from "./simulate.ts"
 import { repairs } from "./weights.ts"
@@ -284,7 +284,7 @@ class RacingRun {
     const offers = listOffers(end, this.#chance)
     const isHealed = repairs.every((name) => offers(name).length === 0)
     const isSuspect = endingsOf(link).some((one) => (isHealed || one.faultsStay) && one.ofResting(end.state) !== null)
-    return isSuspect && judgeRun(link).violations.length > 0
+    return isSuspect && showsBug(link)
   }
 
   #link(): SimulationLink {
@@ -321,16 +321,14 @@ function drawOutages(all: readonly EventKind[], { wanted }: RacingOptions, chanc
 const checkers = new WeakMap<object, PropertyChecker<object>>()
 
 const endingsOf = ({ prepared }: SimulationLink): PropertyChecker<object>["endings"] =>
-  cached(checkers, prepared, () => newPropertyChecker(guaranteesOf(prepared).properties)).endings
+  cached(checkers, prepared, () => newPropertyChecker(guaranteesOf(prepared).exempted)).endings
 
 /** Some liveness properties hold only up to a number of faults. This says whether one is violated just before the fault that exempts it. */
 function hidesStall(before: SimulationLink, after: SimulationLink): boolean {
   const [was, is] = [endOf(before).state, endOf(after).state]
   const isSuspect = (one: AfterHealing<object>): boolean =>
     isExemptIn(one, is) && !isExemptIn(one, was) && locateViolation(one, () => one.broken(was)) !== null
-  return (
-    endingsOf(before).some(({ properties }) => properties.some(isSuspect)) && judgeRun(before).violations.length > 0
-  )
+  return endingsOf(before).some(({ properties }) => properties.some(isSuspect)) && showsBug(before)
 }
 
 /** Whether the last event has happened, and no delay keeps the cluster busy forever, which would show nothing. */

@@ -3,56 +3,53 @@
 import type { KnownBug } from "../../formats/spec/known-bugs.ts"
 import { collectFixes } from "../../formats/spec/known-bugs.ts"
 import { withValue } from "../../formats/spec/profiled-config.ts"
-import { scenarioSpec } from "../../search/clusters/build.ts"
+import { describeViolations } from "../../incidents/findings/text.ts"
+import type { Report } from "../../report/report.ts"
 import { dropChunks } from "../../support/drop-chunks.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatList } from "../../support/text.ts"
-import { guaranteesOf } from "./guarantees.ts"
-import { judgeRun } from "./judge-run.ts"
-import { findViolation, type NewViolation, nameBug } from "./known-bugs.ts"
+import { recommendation } from "../trust.ts"
+import { findAgain, specWith } from "./known-bugs.ts"
 import { linkOf, type SimulationLink } from "./links.ts"
-import { prepare, type SimulationSetup } from "./setup.ts"
+import { describeSearch } from "./provenance.ts"
+import type { RunFailure } from "./run-verdict.ts"
+import { writeIncident } from "./save-incident.ts"
+import { prepare, type SimulationSetup, sourceOf } from "./setup.ts"
 import { begin, step } from "./simulate.ts"
-import type { RunFailure } from "./suite-judge.ts"
-import { describeRun, writeIncident } from "./timeline.ts"
+import { describeRun } from "./timeline.ts"
 
-/** The timeline of a run, why it fails, and where it is saved. Without a `failure`, the user's own check has failed. */
+/** The timeline of a run that only the user's own check fails, and where it is saved. */
+export const describeCheckedRun = (link: SimulationLink, traceDir: string | undefined): readonly string[] => [
+  describeRun(link, undefined),
+  ...describeSearch(link),
+  ...trySave(link, traceDir, { violated: undefined, needsCheck: true }),
+]
+
+/** The timeline of a run, why it fails, what helps, and where it is saved. */
 export function describeFailure(
-  link: SimulationLink,
-  failure: RunFailure | undefined,
+  failure: RunFailure,
+  report: Pick<Report, "violations">,
   traceDir: string | undefined,
 ): readonly string[] {
-  const save = (shown: SimulationLink, violated?: string): readonly string[] =>
-    traceDir === undefined || shown.before === undefined ? [] : [trySave(shown, traceDir, violated, !failure)]
-  if (failure === undefined) return [describeRun(link, undefined), ...save(link)]
-  if ("loss" in failure) {
-    const { name, says } = failure.loss
-    return [`An allowed loss fails this strict suite: ${says} (${name})`, describeRun(link, undefined), ...save(link)]
-  }
-  const { property } = failure
-  const fixes = listNeededFixes(link, failure)
+  const { link, finding } = failure
+  const fixes = listNeededFixes(failure)
   const shown = fixes.length === 0 ? link : withFixes(link, fixes)
+  const { setup } = link.prepared
+  const hasKafkaDefaults = setup.extends === undefined && sourceOf(setup) === undefined
   const ids = formatList(fixes.map(({ id }) => id))
+  const violated = finding.violation?.property
   return [
-    describeRun(shown, property),
-    ...(fixes.length === 0
-      ? nameCause(link, property)
-      : [`A known bug would hide this violation, so the run above uses the fix for ${ids}.`]),
-    ...save(shown, property),
+    describeRun(shown, violated),
+    ...(fixes.length === 0 ? [] : [`A known bug would hide this violation, so the run above uses the fix for ${ids}.`]),
+    ...describeViolations(report),
+    ...(finding.cause.kind === "weak-setting" && hasKafkaDefaults ? [recommendation] : []),
+    ...trySave(shown, traceDir, { violated, needsCheck: false }),
   ]
 }
 
-/** A known bug fails a strict suite, and one of an older release fails any. */
-function nameCause(link: SimulationLink, property: string): readonly string[] {
-  const violation = judgeRun(link).violations.find((one) => one.property === property)
-  const bug = violation && nameBug(link, guaranteesOf(link.prepared).context.plan.knownDefects, violation)
-  return bug === undefined ? [] : [`This is the known bug ${bug.id}: ${bug.says} See quorate bugs ${bug.id}`]
-}
-
-function listNeededFixes(link: SimulationLink, { property, fixes }: NewViolation): readonly KnownBug[] {
+function listNeededFixes({ link, finding, fixes }: RunFailure): readonly KnownBug[] {
   let needed = fixes
-  for (const { kept } of dropChunks(() => needed))
-    if (findViolation(link, scenarioSpec(kept.map(({ id }) => id)), property)) needed = kept
+  for (const { kept } of dropChunks(() => needed)) if (findAgain(link, specWith(kept), finding)) needed = kept
   return needed
 }
 
@@ -68,11 +65,16 @@ function withFixes({ prepared, cluster }: SimulationLink, bugs: readonly KnownBu
 }
 
 /** An unwritable folder must not hide the failure. */
-function trySave(link: SimulationLink, folder: string, violated: string | undefined, needsCheck: boolean): string {
+function trySave(
+  link: SimulationLink,
+  folder: string | undefined,
+  reason: Parameters<typeof writeIncident>[2],
+): readonly string[] {
+  if (folder === undefined || link.before === undefined) return []
   try {
-    return `Saved: ${writeIncident(link, folder, { violated, needsCheck })}`
+    return [`Saved: ${writeIncident(link, folder, reason)}`]
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error
-    return error.message
+    return [error.message]
   }
 }

@@ -6,12 +6,12 @@ import { assertRuns, assertTraces, clusterRuns, clusterSetups, lostRecords, save
 import { describe, expect, test } from "vitest"
 import { storedPartitions } from "../../../properties/kafka/stored-partitions.ts"
 import { systems } from "../../../properties/systems.ts"
+import { minIsrOne, recommended, twoReplicas } from "../../../test/helpers/library/setups.ts"
 import { loadIncident } from "../../incidents/load.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { readDocument } from "../../support/yaml/document.ts"
 
 const newFolder = () => mkdtempSync(join(tmpdir(), "quorate-"))
-const full = { search: "full" } as const
 
 /** The events of the counterexample in a suite's message. */
 function eventsOfFailure(suite: () => unknown): readonly string[] {
@@ -24,7 +24,7 @@ function eventsOfFailure(suite: () => unknown): readonly string[] {
 }
 
 describe.each(["kraft", "cluster", "zookeeper"] as const)("%s", (model) => {
-  const runs = clusterRuns(clusterSetups({ model }), full)
+  const runs = clusterRuns(clusterSetups({ model }))
   const sample = fc.sample(runs, { seed: 1, numRuns: 25 })
 
   test("the same seed gives the same runs, with each sort of race", () => {
@@ -60,7 +60,7 @@ describe.each(["kraft", "cluster", "zookeeper"] as const)("%s", (model) => {
 test("a setting that the setup has is never varied, under any of its names", () => {
   const kafka = { acks: 1, "auto.offset.reset": "latest", topics: ["logs"], brokers: [7, 8, 9] } as const
   const setup = { model: "kraft", config: { kafka, kraft: { controllers: 4 } }, leader: 8 } as const
-  const sample = fc.sample(clusterRuns(setup as never, full), { seed: 1, numRuns: 25 })
+  const sample = fc.sample(clusterRuns(setup as never), { seed: 1, numRuns: 25 })
   const configs = sample.map((cluster) => cluster.setup.config as { kafka: object; kraft: object })
   for (const config of configs) expect(config).toMatchObject(setup.config)
   const added = configs.flatMap((config) => Object.keys({ ...config, ...config.kafka }))
@@ -68,18 +68,29 @@ test("a setting that the setup has is never varied, under any of its names", () 
   expect(configs.some(({ kraft }) => "grain" in kraft)).toBe(true)
 })
 
+test("an omitted setting keeps Kafka's default, unless the setup is about a rule", () => {
+  const listSet = (setup: typeof recommended & { config?: object }): string =>
+    JSON.stringify(fc.sample(clusterRuns(setup), { seed: 1, numRuns: 25 }).map((cluster) => cluster.setup))
+  const settings = /acks|producer|consumerReplica|offsetReset|flushesEveryRecord|autoLeaderRebalance|replicationFactor/
+  expect(listSet(recommended)).not.toMatch(settings)
+  expect(listSet({ ...recommended, config: { kafka: { truncation: "highWatermark" } } })).toMatch(settings)
+})
+
 test("an older release gets only the variants that it has", () => {
-  const sample = fc.sample(clusterRuns({ model: "cluster", config: { kafka: { profile: "0.10.2" } } }, full), {
-    seed: 1,
-    numRuns: 15,
-  })
+  const sample = fc.sample(
+    clusterRuns({ model: "cluster", config: { kafka: { profile: "0.10.2", retention: "belowHighWatermark" } } }),
+    {
+      seed: 1,
+      numRuns: 15,
+    },
+  )
   expect(JSON.stringify(sample.map(({ setup }) => setup))).not.toContain("idempotent")
 })
 
 test("a bug that needs a race keeps that race alone, and its saved incident fails until the bug is fixed", () => {
   const traceDir = newFolder()
   const weights = { "remove-replica": 5, "load-snapshot": 5 }
-  const runs = clusterRuns({ model: "kraft", config: { kraft: { grain: "log" } } }, { ...full, weights })
+  const runs = clusterRuns({ ...recommended, config: { kraft: { grain: "log" } } }, { weights })
   const events = eventsOfFailure(() => assertRuns(runs, { seed: 1, strict: ["stray-after-snapshot"], traceDir }))
   expect(events).toEqual([
     expect.stringMatching(/^re.* (until|delaying) /),
@@ -90,18 +101,18 @@ test("a bug that needs a race keeps that race alone, and its saved incident fail
 
 test("a bug that needs no race has none in its counterexample", () => {
   const config = {
-    kafka: { brokers: 2, "default.replication.factor": 2, "min.insync.replicas": 1, flushesEveryRecord: false },
+    kafka: twoReplicas,
   }
   const check = (cluster: { results: readonly { parsed: { name: string } }[] }) =>
     cluster.results.every(({ parsed }) => parsed.name !== "remove-broker")
-  const runs = clusterRuns({ model: "kraft", config }, { ...full, fast: 0.9 })
+  const runs = clusterRuns({ model: "kraft", config, allowedLosses: minIsrOne }, { fast: 0.9 })
   expect(eventsOfFailure(() => assertRuns(runs, { seed: 1, check }))).toEqual([
     expect.stringMatching(/^remove-broker \d$/),
   ])
 })
 
 test("a run can begin with the events of a simulation, and shrinking keeps them", () => {
-  const start = simulate({ model: "kraft" }, ["write", "crash 3"])
+  const start = simulate(recommended, ["write", "crash 3"])
   for (const search of ["basic", "full"] as const) {
     const check = ({ results }: typeof start) => results.every(({ event }) => !event.startsWith("crash 2"))
     const events = eventsOfFailure(() => assertRuns(clusterRuns(start, { search }), { seed: 1, check }))
@@ -109,26 +120,41 @@ test("a run can begin with the events of a simulation, and shrinking keeps them"
   }
 })
 
+test("a failure of the user's own assertion names the basic search, unless the user has chosen a search", () => {
+  const printed = [{}, { search: "full" } as const].map((options) =>
+    fc.stringify(fc.sample(clusterRuns(recommended, options), { seed: 1, numRuns: 1 })),
+  )
+  expect(printed.map((text) => text.includes('{ search: "basic" }'))).toEqual([true, false])
+})
+
 describe("transactions", () => {
-  const kafka = { brokers: 2, "default.replication.factor": 2, "min.insync.replicas": 1 }
+  const kafka = twoReplicas
   const suiteOf =
     (transactions: object, search: "basic" | "full", ...properties: string[]) =>
     () =>
-      assertRuns(clusterRuns({ model: "kraft", config: { kafka, transactions }, properties }, { search }), {
-        seed: 1,
-        numRuns: search === "full" ? 100 : 3,
-      })
+      assertRuns(
+        clusterRuns(
+          { model: "kraft", config: { kafka, transactions }, properties, allowedLosses: minIsrOne },
+          { search },
+        ),
+        {
+          seed: 1,
+          numRuns: search === "full" ? 100 : 3,
+        },
+      )
 
   test("a suite without a transaction is undecided", () => {
     expect(suiteOf({ "transactional.id": "pay" }, "basic", "commits-survive")).toThrow(
       "no run exercised commits-survive",
     )
     expect(suiteOf({ "transactional.id": "pay" }, "basic")).toThrow("no run had a transaction")
-    expect(suiteOf({ application: "exactly-once" }, "basic", "every-input-is-processed")).toThrow("undecided")
+    expect(
+      suiteOf({ application: "exactly-once", offsetReset: "earliest" }, "basic", "every-input-is-processed"),
+    ).toThrow("undecided")
   })
 
   test("the full search commits and aborts them", () => {
-    const { events } = suiteOf({ "transactional.id": "pay" }, "full", "one-outcome")()
+    const { events } = suiteOf({ "transactional.id": "pay", isolationLevel: "read_committed" }, "full", "one-outcome")()
     expect(Object.keys(events)).toEqual(expect.arrayContaining(["commit-transaction", "abort-transaction"]))
   })
 })

@@ -1,70 +1,25 @@
-// What a simulation is checked for, and what may excuse a violation. It uses the lists and the code of `check`.
-//
-// A main property is one that the user has named, or a safety property whose violation clients see. A simulation reports what these
-// say, whatever the cause. For all others, the known bugs of its release and the allowed losses are no violation.
+// What a simulation is checked for, and the known bugs of its release. It uses the lists and the code of `check`.
 
 import { isNotice, type Property } from "../../engine/index.ts"
 import { type AllowedLosses, withAllowedLosses } from "../../formats/spec/allowed-losses.ts"
-import { ruleChoices } from "../../formats/spec/choices.ts"
-import { findUserChoices } from "../../formats/spec/chosen.ts"
+import { findUserChoices, type UserChoices } from "../../formats/spec/chosen.ts"
 import { profileIn } from "../../formats/spec/configuration.ts"
-import { scenarioFile } from "../../formats/spec/find-scenario.ts"
-import { type KnownBug, readKnownBugs } from "../../formats/spec/known-bugs.ts"
 import { resolveProfile } from "../../formats/spec/profiles.ts"
-import { visibleProperties } from "../../incidents/timings/worse.ts"
+import { listReleaseBugs } from "../../incidents/findings/known-bugs.ts"
 import { newSearchContext, type SearchContext } from "../../search/context.ts"
-import { createPlan, isSafety, type SearchPlan, selectPlanProperties } from "../../search/plan.ts"
-import { cached } from "../../support/collections.ts"
+import { createPlan, selectPlanProperties } from "../../search/plan.ts"
+import { cached, mapValues } from "../../support/collections.ts"
 import { packageRoot } from "../../support/package-root.ts"
-import { partAt } from "../../support/validate.ts"
-import { readDocument } from "../../support/yaml/document.ts"
-import type { SimulatedModel } from "./events.ts"
 import type { Prepared } from "./setup.ts"
 
 export interface Guarantees {
-  /** With their exemptions, and with the notices of allowed outcomes. */
+  /** With the notices of allowed outcomes. What a fault costs by design violates them too, and gets its cause later. */
   readonly properties: readonly Property<object>[]
-  /** Those among them that have an exemption for an allowed loss, each without it. */
-  readonly unexempted: readonly Property<object>[]
-  isMain(property: string): boolean
-  /** The bugs that the latest release has too. `context.plan` also has those that only an older profile has. */
-  readonly openBugs: readonly KnownBug[]
-  /** Builds the same cluster with the fixes of known bugs, or with the original rules. */
+  /** The same, which exempt what a fault costs. */
+  readonly exempted: readonly Property<object>[]
+  readonly chosen: UserChoices
+  /** Builds the same cluster with the fixes of known bugs, or with the original rules. It has the exempted properties. */
   readonly context: SearchContext
-}
-
-const generalScenarios: Readonly<Record<SimulatedModel, string>> = {
-  kraft: "kraft",
-  cluster: "default",
-  zookeeper: "ensemble",
-}
-
-/** What the general scenario of a model expects: the bugs of the latest release, and the faults that it is not built to survive. */
-interface Expectations {
-  readonly knownDefects: readonly string[]
-  readonly allowedLosses: AllowedLosses
-}
-
-const expectations = new Map<SimulatedModel, Expectations>()
-
-const readExpectations = (model: SimulatedModel): Expectations =>
-  cached(expectations, model, () => readDocument(scenarioFile(generalScenarios[model]).path).data as Expectations)
-
-type BugsOfCluster = Readonly<Record<"openBugs" | "ofRelease", readonly KnownBug[]>>
-
-/** The bugs of a cluster follow from its rule choices, so clusters of many sizes share them. */
-const bugsByRules = new Map<string, BugsOfCluster>()
-
-function readBugsOf({ setup, plan }: Prepared): BugsOfCluster {
-  const { system, config } = plan.ample
-  const profile = profileIn(system, config)
-  const key = JSON.stringify([setup.model, profile, ruleChoices(system).map(({ path }) => partAt(config, path))])
-  return cached(bugsByRules, key, () => {
-    const read = (ids: readonly string[] | "release") =>
-      readKnownBugs(plan.file.document, ids, { system, config, root: packageRoot })
-    const openBugs = read(readExpectations(setup.model).knownDefects)
-    return { openBugs, ofRelease: profile === null ? openBugs : read("release") }
-  })
 }
 
 const byPrepared = new WeakMap<Prepared, Guarantees>()
@@ -73,53 +28,32 @@ const byPrepared = new WeakMap<Prepared, Guarantees>()
 export const guaranteesOf = (prepared: Prepared): Guarantees => cached(byPrepared, prepared, () => select(prepared))
 
 function select(prepared: Prepared): Guarantees {
+  const { setup, named, extras } = prepared
   const { system, config, model } = prepared.plan.ample
-  const { openBugs, ofRelease } = readBugsOf(prepared)
-  const plan = planSearch(prepared, ofRelease)
-  const all = selectPlanProperties(plan, config).filter((one) => one.kind !== "sometimes" || isNotice(one))
-  const isNamed = (one: Property<object>): boolean =>
-    prepared.named.includes(one.name) ||
-    (one.kind === "afterHealing" && prepared.named.includes(one.partOf?.name ?? ""))
-  const isVisible = (one: Property<object>): boolean =>
-    isSafety(one) && (one.title !== undefined || visibleProperties.includes(one.name))
-  const main = new Set(all.filter((one) => isNamed(one) || isVisible(one)).map(({ name }) => name))
-  // Only a full search injects such faults unasked. Whoever asks for one wants to see what it costs.
-  const exempted = withAllowedLosses(system, model, all, plan.allowedLosses)
-  // Only a full search injects faults that lose data by design without being asked. In any other simulation the user
-  // has asked for the fault and wants to see what it costs, so a main property gets no exemption.
-  const properties = all.map((one, at) =>
-    main.has(one.name) && !prepared.extras.isFull ? one : (exempted[at] as Property<object>),
+  const builtIn = (setup.properties ?? []).filter((one) => typeof one === "string")
+  const checksAll = !builtIn.includes("none") && (builtIn.length === 0 || extras.isFull === true)
+  const propertyNames = [...(checksAll ? ["all"] : []), ...named.filter((one) => one !== "none")]
+  const chosen = findChoices(prepared)
+  const skipped: AllowedLosses = mapValues(setup.allowedLosses ?? {}, (entries) =>
+    entries.filter((entry) => entry !== "affected"),
   )
+  const exempt = mapValues(system.exemptions ?? {}, (_, key) => ["affected", ...(skipped[key] ?? [])])
+  const knownDefects = listReleaseBugs({ system, config })
+  const scenario = { system, config, knownDefects, allowedLosses: { ...skipped, ...exempt }, chosen }
+  const plan = { ...createPlan(scenario, { propertyNames }), withoutTraces: "all" } as const
+  const all = selectPlanProperties(plan, config).filter((one) => one.kind !== "sometimes" || isNotice(one))
   return {
-    properties,
-    unexempted: all.filter((one, at) => one !== properties[at]),
-    isMain: (name) => main.has(name),
-    openBugs,
-    context: newSearchContext(prepared.extras.isFull ? plan : { ...plan, allowedLosses: keepChecked(plan, main) }),
+    properties: withAllowedLosses(system, model, all, skipped),
+    exempted: withAllowedLosses(system, model, all, plan.allowedLosses),
+    chosen,
+    context: newSearchContext(plan),
   }
 }
 
-/** The same losses, without their exemptions for some properties. */
-const keepChecked = ({ allowedLosses }: SearchPlan, names: ReadonlySet<string>): AllowedLosses =>
-  Object.fromEntries(
-    Object.entries(allowedLosses).map(([key, entries]) => [
-      key,
-      [...entries, ...[...names].map((name) => `except ${name}`)],
-    ]),
-  )
-
-function planSearch({ setup, plan, named, extras }: Prepared, knownDefects: readonly KnownBug[]): SearchPlan {
+function findChoices({ plan }: Prepared): UserChoices {
   const { system, config, model } = plan.ample
-  const builtIn = (setup.properties ?? []).filter((one) => typeof one === "string")
-  const checksAll = !builtIn.includes("none") && (builtIn.length === 0 || extras.isFull === true)
   const name = profileIn(system, config)
   const release = name === null ? "" : resolveProfile(packageRoot, name, system)
   const resolved = { config, isChosen: plan.isChosen, ...(typeof release !== "string" && { profile: release.profile }) }
-  const chosen = findUserChoices(system, resolved, model, [])
-  const propertyNames = [...(checksAll ? ["all"] : []), ...named.filter((one) => one !== "none")]
-  const { allowedLosses } = readExpectations(setup.model)
-  return {
-    ...createPlan({ system, config, knownDefects, allowedLosses, chosen }, { propertyNames }),
-    withoutTraces: "all",
-  }
+  return findUserChoices(system, resolved, model, [])
 }

@@ -1,10 +1,14 @@
 // An incident file as a regression test, for `assertTraces`.
 
-import { judgeTrace } from "../../formats/trace/judge.ts"
+import type { Candidates } from "../../commands/replay/guesses.ts"
+import { judgeReplay, type Replay, type ReplayOptions } from "../../commands/replay/replay.ts"
+import { describeReplay } from "../../commands/replay/sentences.ts"
+import type { Violation } from "../../engine/index.ts"
 import type { IncidentTrace } from "../../incidents/load.ts"
-import { nameLosses } from "../../incidents/result/ending-text.ts"
 import type { Rules } from "../../model/rules.ts"
-import { describeDoubt, doubtClusterSource } from "../../search/doubts.ts"
+import { markOf } from "../../report/decide.ts"
+import type { Report } from "../../report/report.ts"
+import { formatHeadline } from "../../report/text.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { partAt } from "../../support/validate.ts"
 import type { AssertRunsOptions } from "./assert-runs.ts"
@@ -18,31 +22,70 @@ interface IncidentExpectation extends Pick<AssertRunsOptions, "check"> {
   readonly skipImpossibleSteps?: boolean
 }
 
+/** Why a file fails `assertTraces`. */
+export interface FileFailure extends Pick<Report, "violations" | "doubts"> {
+  readonly text: string
+}
+
+/** A file that says nothing, because it cannot run as it was saved. */
+export const notRun = (says: string): FileFailure => ({
+  text: says,
+  violations: [],
+  doubts: [{ kind: "notRun", says }],
+})
+
+/** A file whose result is not what the option `expect` or `check` demands. */
+export const unmet = (option: "expect" | "check", says: string): FileFailure => ({
+  text: says,
+  violations: [{ property: option, says, cause: { kind: "within-guarantee" } }],
+  doubts: [],
+})
+
 /** Why an incident fails the assertion, if it does. */
-export function judgeIncidentFile(trace: IncidentTrace, options: IncidentExpectation): string | undefined {
+export function judgeIncidentFile(
+  candidates: Candidates,
+  how: ReplayOptions,
+  options: IncidentExpectation,
+): FileFailure | undefined {
+  const trace = candidates[0].trace as IncidentTrace
   const { events, isCutShort } = trace.incident
   const impossible = events.find((event) => event.impossible !== null)
   const isSkipped = options.skipImpossibleSteps && events.some((event) => event.impossible === null)
   if (impossible !== undefined && (isCutShort || !isSkipped))
-    return `the incident no longer runs: event ${impossible.number}, ${impossible.event}: ${impossible.impossible}`
-  if (isCutShort) return "the incident no longer runs: the cluster does not settle"
+    return notRun(
+      `the incident no longer runs: event ${impossible.number}, ${impossible.event}: ${impossible.impossible}`,
+    )
+  if (isCutShort) return notRun("the incident no longer runs: the cluster does not settle")
   if (options.check === undefined && partAt(trace.incident.plan.file.document.data, ["failsCheck"]) === true)
-    return "it was saved because your own check failed. Pass that check to assertTraces"
-  const failure = findFailure(trace, options.check)
-  if (options.expect === "violated") return failure === undefined ? "the incident no longer fails" : undefined
-  const [doubt] = doubtClusterSource(trace)
-  if (failure === undefined) return doubt && `nothing is violated, but ${describeDoubt(doubt)}`
-  return `${failure}\n${incidentText(trace)}`
+    return notRun("it was saved because your own check failed. Pass that check to assertTraces")
+  const replay = judgeReplay(candidates, { ...how, acceptsSkipped: impossible !== undefined })
+  const { verdict, violations } = replay.report
+  const own = verdict === "violated" ? undefined : options.check && runCheck(trace, options.check)
+  if (own !== undefined)
+    return options.expect === "violated"
+      ? undefined
+      : { ...unmet("check", own), text: `${own}\n${timelineWith(trace, undefined)}` }
+  if (options.expect === "violated" && verdict !== "undecided")
+    return verdict === "violated" ? undefined : unmet("expect", "the incident no longer fails")
+  if (markOf(verdict) === "✓") return undefined
+  const violation = violations.find((one) => one.violation !== undefined)?.violation
+  return describeFailure(replay, timelineWith(replay.trace as IncidentTrace, violation))
 }
 
-/** Without a property and without a check, any loss counts. */
-function findFailure(trace: IncidentTrace, check: IncidentExpectation["check"]): string | undefined {
-  const { incident, system, property } = trace
-  const own = system.extension?.properties ?? []
-  const asked = incident.checksAll ? (incident.violations.length > 0 ? [property] : []) : [property, ...own]
-  const violated = asked.find((one) => judgeTrace({ ...trace, property: one }).kind === "violated")
-  if (violated !== undefined) return `Property ${violated.name} is violated: ${violated.says}`
-  if (check === undefined) return incident.checksAll ? nameLosses(incident.ending) : undefined
+const timelineWith = (trace: IncidentTrace, violation: Violation | undefined): string =>
+  incidentText({ ...trace, incident: { ...trace.incident, violations: violation ? [violation] : [] } })
+
+/** The result of a replay that does not pass, with its timeline. */
+export function describeFailure(replay: Replay, timeline: string | undefined): FileFailure {
+  const { trace, report, judgement } = replay
+  const { says, sentences } = describeReplay(replay)
+  const isViolated = report.verdict === "violated" && judgement.kind === "violated"
+  const property = isViolated ? [`Property ${trace.property.name} is violated: ${trace.property.says}`] : []
+  const lines = [formatHeadline(report, says), ...property, ...sentences, ...(timeline === undefined ? [] : [timeline])]
+  return { ...report, text: lines.join("\n") }
+}
+
+function runCheck(trace: IncidentTrace, check: NonNullable<IncidentExpectation["check"]>): string | undefined {
   try {
     return passes(check, toSimulation(trace)) ? undefined : "Your check fails"
   } catch (error) {

@@ -32,7 +32,7 @@ export function judgeEvents(
   known: Judged = { events: 0, violations: [], notices: [] },
 ): RunFindings {
   const { after: end } = run.at(-1) as AppliedEvent
-  const whole = isAtRest(end) ? run : [...run, settleSimulation(end)]
+  const whole = withSettling(run)
   const steps: Step[] = whole.slice(0, known.events).flatMap((one) => one.steps)
   const done = [...known.violations.map(({ property }) => property), ...known.notices.map(({ name }) => name)]
   let state = whole[known.events - 1]?.after.state ?? end.setup.model.initial
@@ -56,6 +56,14 @@ export function judgeEvents(
     violations: [...known.violations, ...found.violations, ...(isUnsettled ? [unsettled] : [])],
     notices: [...known.notices, ...found.notices],
   }
+}
+
+const settlings = new WeakMap<AppliedEvent, AppliedEvent>()
+
+/** The same run, which ends at rest. */
+export function withSettling(run: readonly AppliedEvent[]): readonly AppliedEvent[] {
+  const last = run.at(-1) as AppliedEvent
+  return isAtRest(last.after) ? run : [...run, cached(settlings, last, () => settleSimulation(last.after))]
 }
 
 export const listApplied = (link: SimulationLink): readonly AppliedEvent[] =>

@@ -1,111 +1,137 @@
-// Decides whether known bugs explain what a simulation violates.
+// Decides whether known bugs explain what a simulation has harmed.
 //
-// 1. The same events run again with the fixes of all known bugs. A violation there is new, also one that a known bug had hidden.
+// 1. The same events run again with the fixes of the bugs that a check tolerates. This is the control. What it still harms counts, also if
+//    a known bug had hidden it.
 // 2. A fix can make an event impossible, and a changed rule can be what makes a known bug harmful. That control then proves nothing, so
 //    `blame` decides on single steps, as it does in `check`.
 // 3. Only `blame` names a bug. It costs as much as a dozen runs, so the caller says when a name is wanted.
 
-import type { Model, Violation } from "../../engine/index.ts"
+import type { Model } from "../../engine/index.ts"
 import { replacedRules } from "../../formats/spec/extension.ts"
 import type { KnownBug } from "../../formats/spec/known-bugs.ts"
 import { type DrivenState, InvalidEvent } from "../../incidents/events/vocabulary.ts"
+import type { RunFinding } from "../../incidents/findings/evidence.ts"
+import { confirmBug, newBugBlamer } from "../../incidents/findings/known-bugs.ts"
 import { type AppliedEvent, applyEvent, type PlannedEvent, startSimulation } from "../../incidents/run/simulation.ts"
 import { type BuiltCluster, type ClusterSpec, scenarioSpec } from "../../search/clusters/build.ts"
-import { blame, findShortestPrefix } from "../../search/known-bugs/blame.ts"
 import { cached } from "../../support/collections.ts"
 import { guaranteesOf } from "./guarantees.ts"
-import { clusterSettles, judgeEvents, judgeRun, listApplied } from "./judge-run.ts"
+import { clusterSettles, judgeEvents, listApplied } from "./judge-run.ts"
 import { listLinks, type SimulationLink } from "./links.ts"
+import { explainRun, isUnexplained } from "./run-findings.ts"
+import type { Prepared } from "./setup.ts"
 
-/** A violation that no known bug explains. */
-export interface NewViolation {
-  readonly property: string
+/** A finding that the tolerated bugs do not explain. */
+export interface Remaining {
+  readonly finding: RunFinding
   /** The known bugs without which it shows. Empty if the simulation itself has it. */
   readonly fixes: readonly KnownBug[]
 }
 
-/** Known bugs, and the properties whose violation they excuse. */
-export interface Excuse {
-  readonly bugs: readonly KnownBug[]
-  covers(property: string): boolean
-}
-
-/** Neither field is set if known bugs explain everything, but none was named. */
+/** Neither field is set if tolerated bugs explain everything, but none was named. */
 export interface Attribution {
-  readonly violation?: NewViolation
-  readonly knownBug?: KnownBug
+  readonly remaining?: Remaining
+  /** The finding with its known bug as the cause. */
+  readonly named?: RunFinding
 }
 
 /**
- * Decides about the violations that the excuse covers. It first runs the control: the same events with the fixes of the
- * excuse's bugs. If that violates nothing, `blame` replays the single steps to name the bug. That is skipped if the
- * control is proof enough, unless the caller `wantsName`.
+ * Decides about a finding that no setting and no fault explains. `listTolerated` gives the bugs that may cause a finding without
+ * failing the check. If their control is proof enough, the bug is named only if the caller `wantsName`.
  */
-export function attribute(link: SimulationLink, { bugs, covers }: Excuse, wantsName: boolean): Attribution {
-  const found = judgeRun(link).violations.filter(({ property }) => covers(property))
-  const [first] = found
-  if (first === undefined) return {}
-  const itself = { violation: { property: first.property, fixes: [] } }
-  const control = bugs.length === 0 ? undefined : runControl(link, scenarioSpec(bugs.map(({ id }) => id)), first.length)
-  if (control === undefined) return itself
-  const remaining = control.violations.map(({ property }) => property).filter(covers)
-  const [hidden] = remaining
-  const same = found.find(({ property }) => remaining.includes(property))
-  if (hidden !== undefined) return { violation: { property: same?.property ?? hidden, fixes: same ? [] : bugs } }
-  if (!wantsName && control.isFaithful && !needsChangedRule(link, first)) return {}
-  const knownBug = nameBug(link, bugs, first)
-  return knownBug === undefined ? itself : { knownBug }
+export function attribute(
+  link: SimulationLink,
+  finding: RunFinding,
+  listTolerated: (finding: RunFinding) => readonly KnownBug[],
+  wantsName: boolean,
+): Attribution {
+  const itself = { remaining: { finding, fixes: [] } }
+  const bugs = listTolerated(finding)
+  const control = bugs.length === 0 ? undefined : runControl(link, specWith(bugs))
+  if (control === undefined || control.findings.some(isSame(finding))) return itself
+  for (const other of control.findings) {
+    const fixes = [...new Set([...bugs, ...listTolerated(other)])]
+    const hidden = findAgain(link, specWith(fixes), other)
+    if (hidden !== undefined) return { remaining: { finding: hidden, fixes } }
+  }
+  if (!wantsName && control.faithfulSteps >= finding.step && !needsChangedRule(link, finding)) return {}
+  const named = nameBug(link, bugs, finding)
+  return isUnexplained(named) ? itself : { named }
 }
 
-/** Whether the violation disappears with the original rules, so that the user's changed rule has a part in it. */
-function needsChangedRule(link: SimulationLink, violation: Violation): boolean {
+/** The same finding, with one of these bugs as its cause if that explains it. */
+export function nameBug(link: SimulationLink, bugs: readonly KnownBug[], finding: RunFinding): RunFinding {
+  if (bugs.length === 0) return finding
+  const hasSteps = finding.violation !== undefined && finding.property !== clusterSettles.name
+  const blamed = hasSteps ? blamerOf(link.prepared, bugs)(finding) : finding
+  const isRemovedBy = (ids: readonly string[]): boolean => findAgain(link, scenarioSpec(ids), finding) === undefined
+  return confirmBug(blamed, bugs, isRemovedBy, hasSteps)
+}
+
+const blamers = new WeakMap<Prepared, Map<string, ReturnType<typeof newBugBlamer>>>()
+
+const blamerOf = (prepared: Prepared, bugs: readonly KnownBug[]) =>
+  cached(
+    cached(blamers, prepared, () => new Map()),
+    String(bugs.map(({ id }) => id)),
+    () => newBugBlamer(prepared.plan.ample, { chosen: guaranteesOf(prepared).chosen, bugs }),
+  )
+
+/** Whether the finding disappears with the original rules, so that the user's changed rule has a part in it. */
+function needsChangedRule(link: SimulationLink, finding: RunFinding): boolean {
   const { system, chosenRules } = guaranteesOf(link.prepared).context.plan
   if (replacedRules(system).length === 0 && !chosenRules.some(({ isWrong }) => isWrong)) return false
-  return findViolation(link, { ...scenarioSpec(), originalRules: true }, violation.property) === undefined
+  return findAgain(link, { ...scenarioSpec(), originalRules: true }, finding) === undefined
 }
 
-/** Undefined if the violation belongs to none of these bugs. */
-export function nameBug(link: SimulationLink, bugs: readonly KnownBug[], violation: Violation): KnownBug | undefined {
-  if (violation.property !== clusterSettles.name) {
-    const { knownBug } = blame(guaranteesOf(link.prepared).context, { spec: scenarioSpec(), violation }, bugs)
-    return bugs.find(({ id }) => id === knownBug)
-  }
-  // No list of steps shows that a cluster stays busy, so the events decide.
-  const settlesWith = (ids: readonly string[]): boolean =>
-    findViolation(link, scenarioSpec(ids), clusterSettles.name) === undefined
-  const ids = bugs.map(({ id }) => id)
-  return ids.length > 0 && settlesWith(ids) ? bugs[findShortestPrefix(ids, settlesWith) - 1] : undefined
-}
+export const specWith = (fixes: readonly KnownBug[]): ClusterSpec => scenarioSpec(fixes.map(({ id }) => id))
+
+const isSame =
+  ({ property }: RunFinding) =>
+  (other: RunFinding): boolean =>
+    other.property === property
+
+/** The same unexplained finding in another build of a simulation's cluster, such as one with fixes. */
+export const findAgain = (link: SimulationLink, spec: ClusterSpec, finding: RunFinding): RunFinding | undefined =>
+  runControl(link, spec)?.findings.find(isSame(finding))
 
 interface Control {
-  readonly violations: readonly Violation[]
-  /** Whether each event within the first `length` steps has had the same effect, and its race too. */
-  readonly isFaithful: boolean
+  /** Only the unexplained ones. */
+  readonly findings: readonly RunFinding[]
+  /** Within so many steps of the original run, each event has had the same effect, and its race too. */
+  readonly faithfulSteps: number
 }
 
 const starts = new WeakMap<BuiltCluster, AppliedEvent>()
+const controls = new WeakMap<SimulationLink, WeakMap<BuiltCluster, Control>>()
 
 /** Runs the events of a simulation in another build of its cluster. Undefined if that has settings that do not fit together. */
-function runControl(link: SimulationLink, spec: ClusterSpec, length: number): Control | undefined {
-  const { plan } = link.prepared
+function runControl(link: SimulationLink, spec: ClusterSpec): Control | undefined {
   const cluster = guaranteesOf(link.prepared).context.build(spec)
-  if (cluster === undefined) return undefined
+  const known = cached(controls, link, () => new WeakMap())
+  return cluster && cached(known, cluster, () => runAgain(link, cluster))
+}
+
+function runAgain(link: SimulationLink, cluster: BuiltCluster): Control {
+  const { plan } = link.prepared
   const setup = { ...plan.start.after.setup, model: cluster.model as Model<DrivenState>, config: cluster.config }
   const run = [cached(starts, cluster, () => startSimulation(setup))]
   const [start, ...original] = listApplied(link)
   let stepsBefore = start?.steps.length ?? 0
-  let isFaithful = true
+  let faithfulSteps = Number.POSITIVE_INFINITY
   for (const [index, event] of listLinks(link)
     .flatMap(({ events }) => events)
     .entries()) {
     const [was, is] = [original[index] as AppliedEvent, tryEvent(run.at(-1) as AppliedEvent, event)]
-    const isSame = is?.effect === was.effect && is.after.isInterrupted === was.after.isInterrupted
-    if (stepsBefore < length) isFaithful &&= isSame
+    const hasSameEffect = is?.effect === was.effect && is.after.isInterrupted === was.after.isInterrupted
+    if (!hasSameEffect) faithfulSteps = Math.min(faithfulSteps, stepsBefore)
     stepsBefore += was.steps.length
     if (is !== undefined) run.push(is)
   }
   const properties = cluster.properties.filter(({ kind }) => kind !== "sometimes")
-  return { violations: judgeEvents(properties, run).violations, isFaithful }
+  const built = { ...cluster, system: plan.ample.system, properties }
+  const findings = explainRun(link.prepared, built, run, judgeEvents(properties, run))
+  return { findings: findings.filter(isUnexplained), faithfulSteps }
 }
 
 /** A fix can remove the action that an event or its race names. */
@@ -117,7 +143,3 @@ function tryEvent({ after }: AppliedEvent, event: PlannedEvent): AppliedEvent | 
     throw error
   }
 }
-
-/** The violation of a property by the events of a simulation in another build of its cluster, such as one with fixes. */
-export const findViolation = (link: SimulationLink, spec: ClusterSpec, property: string): Violation | undefined =>
-  runControl(link, spec, 0)?.violations.find((one) => one.property === property)

@@ -4,8 +4,8 @@
 
 import type { Chance } from "../../engine/index.ts"
 import { drawRacingRun, type RacingOptions } from "./draw-racing-run.ts"
-import { judgeRun } from "./judge-run.ts"
 import { linkOf, listLinks, type SimulationLink } from "./links.ts"
+import { showsBug } from "./run-findings.ts"
 import type { RunStart } from "./run-start.ts"
 import type { Simulation } from "./simulate.ts"
 
@@ -14,7 +14,7 @@ const branchCount = 4
 /** Other branches begin earlier, because the harm can depend on what has happened before the difference. */
 const afterDifferenceProbability = 0.4
 
-const isViolating = (run: Simulation): boolean => judgeRun(linkOf(run, "step")).violations.length > 0
+const isViolating = (run: Simulation): boolean => showsBug(linkOf(run, "step"))
 
 /** The first branch of a run that violates a property. Without one, or without a difference, it is the run itself. */
 export function searchNearDifference(

@@ -5,13 +5,14 @@ import { LossWatch, type RunLosses } from "../../incidents/result/loss-watch.ts"
 import type { Loss } from "../../incidents/result/losses.ts"
 import type { Trouble } from "../../incidents/result/trouble.ts"
 import { listTroubles } from "../../incidents/result/troubles.ts"
+import type { Judged } from "../../report/report.ts"
 import { cached } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { checkOptionNames } from "../../support/known-options.ts"
 import { guaranteesOf } from "./guarantees.ts"
-import { clusterSettles, judgeRun } from "./judge-run.ts"
-import { attribute } from "./known-bugs.ts"
+import { clusterSettles } from "./judge-run.ts"
 import { endOf, firstStateOf, forEachStep, linkOf, listLinks, type SimulationLink } from "./links.ts"
+import { decideFailure, judgeSimulation, type RunFailure } from "./run-verdict.ts"
 import type { Simulation } from "./simulate.ts"
 
 /** Any simulation, whatever its model. */
@@ -47,32 +48,28 @@ export function lostRecords(
 export const troublesOf = (cluster: AnySimulation): readonly Trouble[] =>
   listTroubles(endOf(linkOf(cluster, "troublesOf")))
 
-/** A property that some step of a simulation has violated. */
-export interface ViolatedInSimulation {
-  readonly property: string
-  readonly says: string
-  readonly where: Where
-}
+/** A property that some step of a simulation has violated, or an acknowledged record that it has harmed. */
+export type ViolatedInSimulation = Judged & { readonly where: Where }
 
 const violations = new WeakMap<SimulationLink, readonly ViolatedInSimulation[]>()
 
 /**
- * The properties of the setup that some step so far has violated, in that order. A liveness property is checked as if all faults
- * were repaired now, and only if no other is violated. A known bug of the release counts only for a property that you have named,
- * or for a safety property whose violation clients see.
+ * What fails a simulation, each with its `cause`, its `fix`, and the line that would `accept` it. Your own events are judged as
+ * `quorate replay` judges them, so a lost record is a violation unless the setup accepts it. The events of `clusterRuns` are judged as in
+ * `assertRuns`. A liveness property is checked as if all faults were repaired now.
  */
 export function violationsOf(cluster: AnySimulation): readonly ViolatedInSimulation[] {
   const link = linkOf(cluster, "violationsOf")
-  return cached(violations, link, () => {
-    const { isMain, context } = guaranteesOf(link.prepared)
-    const covers = (property: string): boolean => !isMain(property) && property !== clusterSettles.name
-    const { violation } = attribute(link, { bugs: context.plan.knownDefects, covers }, false)
-    const isExcused = violation === undefined || violation.fixes.length > 0
-    return judgeRun(link)
-      .violations.filter(({ property }) => !(isExcused && covers(property)))
-      .map(({ property, where }) => ({ property, says: describeProperty(link, property), where }))
-  })
+  return cached(violations, link, () => listOwnFailures(link).flatMap((failure) => decideFailure(failure).violations))
 }
+
+/** Without those that only the fix of a known bug would bring out. */
+const listOwnFailures = (link: SimulationLink): readonly RunFailure[] =>
+  judgeSimulation(link, false, false).failures.filter(({ fixes }) => fixes.length === 0)
+
+/** The first property whose violation fails a simulation. A record can be lost although none is violated. */
+export const findViolatedProperty = (link: SimulationLink): string | undefined =>
+  listOwnFailures(link)[0]?.finding.violation?.property
 
 export const describeProperty = ({ prepared }: SimulationLink, name: string): string =>
   [...guaranteesOf(prepared).properties, clusterSettles].find((one) => one.name === name)?.says ?? ""

@@ -16,9 +16,9 @@ import { doubtWrittenValues } from "../../search/written-values.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatData, formatList } from "../../support/text.ts"
 import { partAt } from "../../support/validate.ts"
-import { provenances } from "./cluster-runs.ts"
 import { guaranteesOf } from "./guarantees.ts"
 import { forEachStep, listLinks, type SimulationLink } from "./links.ts"
+import { provenanceOf } from "./provenance.ts"
 import type { Prepared } from "./setup.ts"
 import type { Simulation } from "./simulate.ts"
 import { listSetupNotes } from "./timeline.ts"
@@ -55,7 +55,8 @@ export class RunCounts {
 
   add(last: SimulationLink): void {
     const { cluster, prepared } = last
-    const { wanted = [], variation, givenEvents = 0 } = provenances.get(cluster) ?? {}
+    const { wanted = [], variation, given } = provenanceOf(last) ?? {}
+    const givenEvents = given?.cluster.results.length ?? 0
     this.#runs += 1
     this.#setups.add(prepared)
     for (const name of wanted) this.#wanted.add(name)
@@ -122,7 +123,7 @@ export class RunCounts {
     const { shares } = this.report()
     const advice = setups.some(({ extras }) => extras.isFull)
       ? "Change the weights or the setup, or make more runs"
-      : 'Change the weights or the setup, make more runs, or give clusterRuns { search: "full" }'
+      : 'Change the weights or the setup, make more runs, or remove search: "basic"'
     return [
       ...findIdleEverywhere(setups),
       ...findUnusedValues(setups, [...this.#varied.keys()]),

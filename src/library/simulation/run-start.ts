@@ -2,13 +2,14 @@
 
 import { type Chance, hashName } from "../../engine/index.ts"
 import { newChance, newSeededRandom } from "../../engine/random/generate/chance.ts"
+import { type Guess, stateGuess } from "../../formats/spec/resolve-cluster.ts"
 import { nameOfWord, needsOf } from "../../incidents/events/vocabulary.ts"
 import { cached } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { listOffers } from "./draw-event.ts"
 import { endOf, isSimulation, linkOf } from "./links.ts"
 import { type Extras, hasQuorumRule, keyOf, noExtras, type Prepared, prepare, type SimulationSetup } from "./setup.ts"
-import { begin, rebuild, type Simulation } from "./simulate.ts"
+import { begin, rebuild, type Simulation, simulate } from "./simulate.ts"
 import { readWrittenKeys, selectOpenParts, type Variant, type VariantPart, variants, withParts } from "./variants.ts"
 import {
   checkWeights,
@@ -22,9 +23,11 @@ import {
 /** A setup, or a simulation whose events every run begins with. */
 export type Origin = SimulationSetup | Simulation
 
-/** What the full search has added to an origin. */
+/** What a search has added to an origin. */
 export interface Variation extends Pick<Variant, "isAboutQuorum" | "focus"> {
   readonly parts: readonly VariantPart[]
+  /** Set if the origin omits a setting whose default is only a guess. Every search tries both of its values. */
+  readonly guessed?: { readonly guess: Guess; readonly isDefault: boolean }
 }
 
 export const unvaried: Variation = { parts: [] }
@@ -60,8 +63,16 @@ export class RunStarts {
     this.#isFull = isFull
   }
 
-  /** A simulation has its cluster already, so nothing of it varies. */
-  drawVariation(origin: Origin, chance: Chance): Variation {
+  /** A value is no plausible guess if the events of the origin are impossible with it. */
+  drawGuess(origin: Origin, chance: Chance): Pick<Variation, "guessed"> {
+    const { guess } = (isSimulation(origin) ? linkOf(origin, this.#caller).prepared : prepare(origin, noExtras)).plan
+      .ample
+    const isOpen = guess && this.tryStart(origin, { parts: [], guessed: { guess, isDefault: false } })
+    return isOpen ? { guessed: { guess, isDefault: chance.happens(0.5) } } : {}
+  }
+
+  /** A simulation has its cluster already, so it has no variants. */
+  drawVariant(origin: Origin, chance: Chance): Variation {
     const all = isSimulation(origin) || !this.#isFull ? undefined : variants[origin.model]
     if (all === undefined) return unvaried
     const setup = origin as SimulationSetup
@@ -70,12 +81,11 @@ export class RunStarts {
   }
 
   #newDrawer(setup: SimulationSetup, all: readonly Variant[]): (chance: Chance) => Variation {
-    const written = readWrittenKeys(setup)
-    const quorumFactor = weighQuorum(setup, written)
+    const quorumFactor = weighQuorum(setup, readWrittenKeys(setup))
     const variations = new Map<Variant, Variation>()
     return (chance) => {
       const variant = chance.weighted(all, ({ weight, isAboutQuorum }) => (isAboutQuorum ? quorumFactor : 1) * weight)
-      const fit = (): Variation => ({ ...variant, parts: this.#keepFitting(setup, selectOpenParts(variant, written)) })
+      const fit = (): Variation => ({ ...variant, parts: this.#keepFitting(setup, selectOpenParts(variant, setup)) })
       return cached(variations, variant, fit)
     }
   }
@@ -94,12 +104,13 @@ export class RunStarts {
     try {
       return this.start(origin, variation)
     } catch (error) {
-      if (error instanceof QuorateError && variation.parts.length > 0) return undefined
+      if (error instanceof QuorateError && (variation.parts.length > 0 || variation.guessed)) return undefined
       throw error
     }
   }
 
-  start(origin: Origin, { parts }: Variation): RunStart {
+  start(given: Origin, { parts, guessed }: Variation): RunStart {
+    const origin = guessed === undefined ? given : withGuess(given, guessed)
     if (isSimulation(origin)) {
       const link = linkOf(origin, this.#caller)
       return cached(this.#starts, origin, () => {
@@ -125,6 +136,17 @@ export class RunStarts {
     const extras = generated.length === 0 ? known : { ...known, generated }
     return { extras, prepared: prepare(setup, extras), weights }
   }
+}
+
+const guessedSimulations = new WeakMap<Simulation, Map<boolean, Simulation>>()
+
+/** The same origin with a value for its omitted setting. */
+function withGuess(origin: Origin, { guess, isDefault }: NonNullable<Variation["guessed"]>): Origin {
+  const state = (setup: SimulationSetup): SimulationSetup =>
+    stateGuess(setup, guess, guess.values.at(isDefault ? 0 : -1))
+  if (!isSimulation(origin)) return state(origin)
+  const known = cached(guessedSimulations, origin, () => new Map())
+  return cached(known, isDefault, () => simulate(state(origin.setup), origin.events))
 }
 
 /** Whoever describes the quorum, or replaces one of its rules, wants it to be tested. Whoever replaces another rule does not. */

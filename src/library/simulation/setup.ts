@@ -3,29 +3,36 @@
 // An event that needs a larger model, such as `add-broker`, adds to the setup's `Extras`, and the model is built again.
 
 import { isNotice, type Property, propertiesNamed } from "../../engine/index.ts"
+import { readAccepted, readFailOn } from "../../formats/spec/allowed-losses.ts"
 import type { ClusterSource } from "../../formats/spec/cluster-source.ts"
 import { extendSystem } from "../../formats/spec/extension.ts"
 import { withValue } from "../../formats/spec/profiled-config.ts"
-import { propertiesByName } from "../../formats/spec/system.ts"
+import { propertiesByName, type SystemExtension } from "../../formats/spec/system.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import { nameOfWord, needsOf, type Settings } from "../../incidents/events/vocabulary.ts"
 import { type IncidentPlan, planIncident } from "../../incidents/plan/plan.ts"
 import { type FirstLeader, readIncidentFile } from "../../incidents/read/incident-file.ts"
 import type { Rules } from "../../model/rules.ts"
+import type { Accepted } from "../../report/decide.ts"
+import { omitUndefined } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { checkOptionNames } from "../../support/known-options.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { partAt } from "../../support/validate.ts"
 import { createDocument } from "../../support/yaml/document.ts"
+import type { FileKeys } from "../definition.ts"
 import { systems } from "../models.ts"
 import type { ConfigOf, StateOf } from "../types.ts"
 import type { SimulatedModel } from "./events.ts"
 
-/** A cluster or an ensemble to simulate. It needs no budgets. */
-export interface SimulationSetup<Name extends SimulatedModel = SimulatedModel> {
+/** A setup whose files have been read, as a simulation keeps it. */
+export interface SimulationSetup<Name extends SimulatedModel = SimulatedModel>
+  extends Pick<FileKeys, "allowedLosses" | "knownBugs" | "failOn">,
+    Pick<SystemExtension, "state" | "actions"> {
   readonly model: Name
-  /** As in an incident file. Without `kafka.topics` there is one topic, `orders`. */
+  /** Gives omitted settings safe values: three replicas, min.insync.replicas=2 and acks=all. */
+  readonly extends?: "recommended"
+  /** As in an incident file. An omitted setting has Kafka's default. Without `kafka.topics` there is one topic, `orders`. */
   readonly config?: NoInfer<ConfigOf<Name>>
   /** The broker or server that leads at the start, or a broker for each topic. */
   readonly leader?: FirstLeader
@@ -45,7 +52,7 @@ export const sourceOf = (setup: SimulationSetup): ClusterSource | undefined =>
 export interface Extras {
   /** The names of events that need a finer level of detail, or other bookkeeping. */
   readonly words: readonly string[]
-  /** The events whose arguments change the size of the cluster. */
+  /** The events whose arguments change the size of the cluster, or name other acks than those of its producer. */
   readonly shaping: readonly string[]
   readonly needs?: Settings | undefined
   /** The names of the events that a test generates. The model has them from the start. */
@@ -64,19 +71,17 @@ export interface Prepared {
   readonly words: ReadonlySet<string>
   /** The names of the properties that the user has asked for, their own too. */
   readonly named: readonly string[]
+  readonly accepted: Accepted
+  /** The known bugs and losses that fail it in any case. */
+  readonly failOn: readonly string[]
 }
 
-/** The keys of an incident file, apart from its events. */
-export function toFileKeys(setup: SimulationSetup): { readonly model: string; readonly config: unknown } {
-  const keys = toWrittenKeys(setup)
-  return countsControllers(setup) ? { ...keys, config: withValue(keys.config, ["kraft", "grain"], "raft") } : keys
-}
-
-/** The same without a level of detail that follows from the setup, so that an event can ask for a finer one. */
-export function toWrittenKeys({ model, config = {}, leader }: SimulationSetup): ReturnType<typeof toFileKeys> {
+/** The keys of an incident file that describe the cluster. They have no level of detail, so that an event can ask for a finer one. */
+export function toWrittenKeys(setup: SimulationSetup): { readonly model: string; readonly config: unknown } {
+  const { model, extends: base, config = {}, leader } = setup
   const hasTopics = model === "zookeeper" || partAt(config, ["kafka", "topics"]) !== undefined
   const withTopics = hasTopics ? config : withValue(config, ["kafka", "topics"], ["orders"])
-  return { model, config: withTopics, ...(leader !== undefined && { leader }) }
+  return { model, ...omitUndefined({ extends: base }), config: withTopics, ...omitUndefined({ leader }) }
 }
 
 /** Whoever counts the controllers means them to be separate. */
@@ -101,7 +106,6 @@ function identify(_: string, value: unknown): unknown {
 export const keyOf = (setup: unknown): string => JSON.stringify(setup, identify)
 
 export function prepare(setup: SimulationSetup, extras: Extras): Prepared {
-  checkOptionNames("simulate", setup, { model: true, config: true, leader: true, rules: true, properties: true })
   if (!Array.isArray(setup.properties ?? []))
     throw new QuorateError("USAGE", `simulate: properties: expected a list, found ${JSON.stringify(setup.properties)}`)
   const key = keyOf([setup, extras, sourceOf(setup)])
@@ -114,25 +118,20 @@ export function prepare(setup: SimulationSetup, extras: Extras): Prepared {
 }
 
 /** A simulation reads its setup again when an event needs a larger model. By then the caller may have changed its own. */
-const copyOf = ({ model, config, leader, rules, properties, ...rest }: SimulationSetup): SimulationSetup => ({
-  ...(sourceKey in rest && { [sourceKey]: rest[sourceKey] }),
-  model,
-  ...(config !== undefined && { config: JSON.parse(JSON.stringify(config)) }),
-  ...(leader !== undefined && { leader: structuredClone(leader) }),
-  ...(rules !== undefined && { rules: { ...rules } }),
-  ...(properties !== undefined && { properties: [...properties] }),
-})
+function copyOf({ rules, properties, actions, ...data }: SimulationSetup): SimulationSetup {
+  const code = omitUndefined({
+    rules: rules && { ...rules },
+    properties: properties?.slice(),
+    actions: actions?.slice(),
+  })
+  return { ...data, ...JSON.parse(JSON.stringify(data)), ...code }
+}
 
 function build(setup: SimulationSetup, extras: Extras): Prepared {
-  const { rules, properties: listed = [] } = setup
-  if (partAt(setup.config, ["budgets"]) !== undefined)
-    throw new QuorateError(
-      "USAGE",
-      "simulate: a setup needs no budgets. To choose the events of clusterRuns, use its option weights",
-    )
+  const { rules, state, actions, properties: listed = [] } = setup
   const own = listed.filter((one) => typeof one !== "string") as readonly Property<object>[]
   const extended = systems.map((one) =>
-    one.name === setup.model ? extendSystem(one, { rules, properties: own }) : one,
+    one.name === setup.model ? extendSystem(one, { rules, state, actions, properties: own }) : one,
   )
   // The model is planned as for an incident file, which needs at least one event. `heal` needs nothing of the model.
   const events = extras.shaping.length > 0 ? extras.shaping : ["heal"]
@@ -151,7 +150,10 @@ function build(setup: SimulationSetup, extras: Extras): Prepared {
   )
   checkProperties(plan.ample, listed as readonly (string | Property<object>)[])
   const named = listed.map((one) => (typeof one === "string" ? one : one.name))
-  return { setup, extras, plan, words: new Set(plan.file.laterWords?.map(nameOfWord)), named }
+  const [written, described] = [createDocument(setup, "simulate"), { ...plan.ample, root: packageRoot }]
+  const accepted = readAccepted(written, described)
+  const failOn = readFailOn(written, setup.failOn ?? [], described)
+  return { setup, extras, plan, words: new Set(plan.file.laterWords?.map(nameOfWord)), named, accepted, failOn }
 }
 
 /** Whether a replaced rule decides only among separate controllers. */

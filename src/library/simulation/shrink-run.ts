@@ -102,7 +102,7 @@ function rerun(known: readonly Simulation[], items: Items): Simulation {
 }
 
 /** A race that changes nothing is left out, and so is one whose step this cluster lacks. */
-function stepIfPossible(cluster: Simulation, list: readonly string[]): Simulation {
+export function stepIfPossible(cluster: Simulation, list: readonly string[]): Simulation {
   const texts = list.map((event) => event.replace(/^crash leader\b/, `crash ${findLeader(cluster)}`))
   const plain = texts.map((event) => splitRace(event).plain)
   const next = tryStep(cluster, texts)

@@ -11,6 +11,7 @@ import {
   isrOf,
   leaderOf,
   lostRecords,
+  type Setup,
   saveIncident,
   simulate,
   step,
@@ -20,6 +21,7 @@ import {
   votesOf,
 } from "quorate"
 import { describe, expect, test } from "vitest"
+import { minIsrOne, recommended, twoReplicas } from "../../../test/helpers/library/setups.ts"
 import { expectFailureTranscript } from "../../../test/helpers/transcript.ts"
 import { vocabularies } from "../../incidents/events/vocabularies.ts"
 import { packageRoot } from "../../support/package-root.ts"
@@ -27,8 +29,10 @@ import { packageRoot } from "../../support/package-root.ts"
 const newFolder = () => mkdtempSync(join(tmpdir(), "quorate-"))
 
 describe.each(["kraft", "cluster"] as const)("%s", (model) => {
+  const setup = { model, extends: "recommended" }
+
   test("a step leaves its cluster as it was, and plain readers answer the usual questions", () => {
-    const start = simulate({ model })
+    const start = simulate(setup)
     const failedOver = step(step(start, "write"), "crash leader")
     expect([start, failedOver].map(({ state }) => leaderOf(state, "orders-0"))).toEqual([1, 2])
     expect(isrOf(failedOver.state, "orders-0")).toEqual([2, 3])
@@ -42,22 +46,22 @@ describe.each(["kraft", "cluster"] as const)("%s", (model) => {
     [["write", "write", "read"], { outcome: "done", records: [1, 2] }],
     [["crash 2", "crash 3", "write"], { outcome: "failed", error: "NOT_ENOUGH_REPLICAS" }],
     [["partition-network 1 clients", "write"], { outcome: "failed", error: "REQUEST_TIMED_OUT" }],
-    [["delete-topic orders", "write"], { outcome: "failed", error: "UNKNOWN_TOPIC_OR_PARTITION" }],
+    [["delete-topic orders", "write"], { outcome: "acknowledged", error: null }],
     [["create-topic orders"], { outcome: "impossible", error: "TOPIC_ALREADY_EXISTS" }],
     [["elect-preferred"], { outcome: "needless", error: "ELECTION_NOT_NEEDED" }],
   ] as const)("after %j the client sees %j", (events, result) => {
-    expect(step(simulate({ model }, events.slice(0, -1)), events.at(-1) as "heal").result).toMatchObject(result)
+    expect(step(simulate(setup, events.slice(0, -1)), events.at(-1) as "heal").result).toMatchObject(result)
   })
 
   test("a list with an impossible event changes nothing", () => {
-    const before = simulate({ model }, ["crash 3"])
+    const before = simulate(setup, ["crash 3"])
     const after = step(before, ["crash 2", "crash 3"])
     expect([after.result.notes, after.events]).toEqual([["broker 3 is already down"], ["crash 3"]])
     expect(after.state).toBe(before.state)
   })
 
   test("each acks has its own acknowledged and lost records", () => {
-    const cluster = simulate({ model }, ["write", ["write acks=1", "crash 1"]])
+    const cluster = simulate(setup, ["write", ["write acks=1", "crash 1"]])
     const valuesOf = (acks: "all" | 1) =>
       acknowledgedRecords(cluster.state, "orders-0", { acks }).map(({ value }) => value)
     expect([valuesOf("all"), valuesOf(1)]).toEqual([[1], [2]])
@@ -76,7 +80,7 @@ describe.each(["kraft", "cluster"] as const)("%s", (model) => {
       "crash-controller",
       "add-partition orders",
     ] as const
-    const cluster = simulate({ model }, events)
+    const cluster = simulate(setup, events)
     expect([cluster.events, brokersOf(cluster.state).length]).toEqual([events, 4])
     expect(committedRecords(cluster.state, "orders-0")).toHaveLength(1)
   })
@@ -84,8 +88,8 @@ describe.each(["kraft", "cluster"] as const)("%s", (model) => {
   test("a replaced rule decides, and a built-in property sees its harm", () => {
     const events = [["write", "crash 1"]] as const
     const rules = { acknowledge: () => "acknowledge" as const }
-    const violated = violationsOf(simulate({ model, rules }, events)).map(({ property }) => property)
-    expect([violated, violationsOf(simulate({ model }, events))]).toEqual([
+    const violated = violationsOf(simulate({ ...setup, rules }, events)).map(({ property }) => property)
+    expect([violated, violationsOf(simulate(setup, events))]).toEqual([
       expect.arrayContaining(["acknowledged-records-survive"]),
       [],
     ])
@@ -125,30 +129,30 @@ test("a violation stays after the state has recovered, whichever clusters were a
   })
   const run = () =>
     simulate({ model: "kraft", properties: ["none", allUp as never] }, ["write", "crash 2", "restart 2"])
-  const expected = [{ property: "all-up", says: "No broker is down", where: { id: 2, isUp: false } }]
+  const expected = [expect.objectContaining({ property: "all-up", where: { id: 2, isUp: false } })]
   expect(run().history.map(violationsOf)).toEqual([[], [], expected, expected])
   expect(violationsOf(run())).toEqual(expected)
 })
 
 test.each([
   // @ts-expect-error
-  [() => step(simulate({ model: "kraft" }), "crahs 1"), "did you mean crash?"],
+  [() => step(simulate(recommended), "crahs 1"), "did you mean crash?"],
   // @ts-expect-error
   [() => step(simulate({ model: "zookeeper" }), "stop 1"), "expected an event of this model"],
   // @ts-expect-error
-  [() => step(simulate({ model: "kraft" }), "write acks=al"), "expected acks="],
+  [() => step(simulate(recommended), "write acks=al"), "expected acks="],
   // @ts-expect-error
   [() => simulate({ model: "kraft", config: { kafka: { brokres: 3 } } }), "did you mean brokers?"],
-  [() => simulate({ model: "kraft" }, ["write ordres-0"]), "did you mean orders-0?"],
-  [() => simulate({ model: "kraft" }, ["crash 4"]), "expected a broker (1, 2, 3), found 4"],
+  [() => simulate(recommended, ["write ordres-0"]), "did you mean orders-0?"],
+  [() => simulate(recommended, ["crash 4"]), "expected a broker (1, 2, 3), found 4"],
   [
     () => simulate({ model: "kraft", properties: ["acknowledged-record-survive"] }),
     "did you mean acknowledged-records-survive?",
   ],
-  [() => simulate({ model: "kraft" }, ["crash 2", ["write", "crash 2"]]), "events.1: crash 2 is not possible"],
-  [() => simulate({ model: "kraft", config: { budgets: { brokerCrashes: 0 } } }), "needs no budgets"],
-  [() => acknowledgedRecords(simulate({ model: "kraft" }).state, "orders-0", { ack: 1 } as never), "found ack"],
-  [() => step({ ...simulate({ model: "kraft" }) }, "write"), "expected a cluster from simulate or step"],
+  [() => simulate(recommended, ["crash 2", ["write", "crash 2"]]), "events.1: crash 2 is not possible"],
+  [() => simulate({ model: "kraft", config: { budgets: { brokerCrashes: 0 } } }), "cannot use config.budgets"],
+  [() => acknowledgedRecords(simulate(recommended).state, "orders-0", { ack: 1 } as never), "found ack"],
+  [() => step({ ...simulate(recommended) }, "write"), "expected a cluster from simulate or step"],
   [() => lostRecords(simulate({ model: "zookeeper" }), { acks: "all" }), "in a Kafka cluster"],
 ])("a mistake throws: %#", (work, says) => {
   expect(work).toThrow(expect.objectContaining({ name: "QuorateError", message: expect.stringContaining(says) }))
@@ -179,8 +183,9 @@ describe("a saved incident", () => {
   })
 
   test("of a test's own check fails by that check, and without it by its loss", () => {
-    const file = saveIncident(simulate({ model: "kraft" }, [["write acks=1", "crash 1"]]), newFolder())
-    expect(() => assertTraces(file)).toThrow("r1 is lost")
+    const save = (setup: Setup<"kraft">) => saveIncident(simulate(setup, [["write acks=1", "crash 1"]]), newFolder())
+    expect(() => assertTraces(save(recommended))).toThrow("r1 is lost")
+    const file = save({ ...recommended, allowedLosses: { weakAcks: ["affected"] } })
     expect(() => assertTraces(file, { check: (cluster) => lostRecords(cluster).length === 0 })).toThrow(
       "Your check fails",
     )
@@ -191,7 +196,7 @@ describe("a saved incident", () => {
 
   test("of a replaced rule does not run without it", () => {
     const rules = { acknowledge: () => "acknowledge" as const }
-    const file = saveIncident(simulate({ model: "kraft", rules }, [["write", "crash 1"]]), newFolder())
+    const file = saveIncident(simulate({ ...recommended, rules }, [["write", "crash 1"]]), newFolder())
     expect(() => assertTraces(file)).toThrow("needs your code for the rule acknowledge")
     expect(assertTraces(file, { rules, expect: "violated" })).toEqual([file])
   })
@@ -205,11 +210,11 @@ test.each([
   ["crash controller", { name: "crash-controller", args: [1], controller: 1 }],
   ["heal shuffled seed=3", { name: "heal", args: [], race: { kind: "shuffled", seed: 3 } }],
 ])("the result of %s has the event as data", (event, parsed) => {
-  expect(step(simulate({ model: "kraft" }), event as "heal").result.parsed).toEqual(parsed)
+  expect(step(simulate(recommended), event as "heal").result.parsed).toEqual(parsed)
 })
 
 test("a simulation keeps the setup that it was given, also if the caller changes that later", () => {
-  const setup = { model: "kraft" as const, config: { kafka: { "min.insync.replicas": 2, brokers: 3 } } }
+  const setup = { ...recommended, config: { kafka: { "min.insync.replicas": 2, brokers: 3 } } }
   const cluster = simulate(setup, ["crash 2", "crash 3"])
   setup.config.kafka["min.insync.replicas"] = 1
   expect(step(step(cluster, "lose-tail 1"), "write").result.outcome).toBe("failed")
@@ -221,6 +226,46 @@ test("a count of controllers leaves the level of detail to the events", () => {
 })
 
 test("an event that would make an earlier one impossible is refused", () => {
-  const cluster = simulate({ model: "kraft" }, ["fail-over-controller"])
+  const cluster = simulate(recommended, ["fail-over-controller"])
   expect(() => step(cluster, "crash-controller")).toThrow("with it fail-over-controller is not possible")
+})
+
+describe("a lost record", () => {
+  const events = ["stop 2", "write", "lose-disk 1"] as const
+  const setup = { model: "kraft", config: { kafka: twoReplicas } } as const
+
+  test("is a violation with its cause, until the setup accepts it by that name", () => {
+    expect(violationsOf(simulate(setup, events))).toMatchObject([
+      { cause: { kind: "weak-setting", loss: "minIsrOne" }, accept: 'allowedLosses: { minIsrOne: ["affected"] }' },
+    ])
+    expect(violationsOf(simulate({ ...setup, allowedLosses: minIsrOne }, events))).toEqual([])
+    expect(violationsOf(simulate({ ...setup, allowedLosses: { weakAcks: ["affected"] } }, events))).toHaveLength(1)
+  })
+
+  test("is one under safe settings too, because the events are the user's own", () => {
+    const all = simulate(recommended, [
+      "write",
+      "crash 2",
+      "crash 3",
+      "crash 1",
+      "lose-disk 1",
+      "restart 2",
+      "restart 3",
+    ])
+    expect(violationsOf(all)).toMatchObject([{ cause: { kind: "beyond-guarantee", loss: "lostDisks" } }])
+  })
+})
+
+test("an omitted setting has Kafka's default, and an event that needs more replicas says so", () => {
+  expect(isrOf(simulate({ model: "kraft" }), "orders-0")).toEqual([1])
+  expect(() => simulate({ model: "kraft" }, ["shrink-isr 2"])).toThrow('add: extends: "recommended"')
+  const config = { kafka: { "min.insync.replicas": 2 } }
+  expect(() => simulate({ model: "kraft", config })).toThrow("the replication factor is omitted")
+})
+
+test("no text and no file has the value of a secret", () => {
+  const config = { kafka: { "ssl.keystore.password": "example-password" } }
+  const cluster = simulate({ ...recommended, config }, ["write"])
+  const texts = [timelineOf(cluster), readFileSync(saveIncident(cluster, newFolder()), "utf8"), cluster.setup]
+  expect(JSON.stringify(texts)).not.toContain("example-password")
 })

@@ -6,20 +6,26 @@
 
 import { withText } from "../../engine/random/portable-arbitrary.ts"
 import { InvalidEvent, nameOfWord } from "../../incidents/events/vocabulary.ts"
+import type { KafkaConfig } from "../../incidents/plan/cluster.ts"
 import { parseEvent } from "../../incidents/read/event-text.ts"
 import { type EventOutcome, viewEvent } from "../../incidents/result/client-view.ts"
 import { type AppliedEvent, applyEvent, type PlannedEvent } from "../../incidents/run/simulation.ts"
+import { allowedAcks } from "../../model/broker/index.ts"
 import { QuorateError } from "../../support/errors.ts"
+import { partAt } from "../../support/validate.ts"
+import { recommendation } from "../trust.ts"
 import type { StateOf } from "../types.ts"
-import { type ClusterFilesSetup, readClusterFiles } from "./cluster-files.ts"
+import { describeLostQuorum } from "./combined-nodes.ts"
 import type { EventsOf, SimulatedModel } from "./events.ts"
 import { linkOf, listLinks, register, type SimulationLink } from "./links.ts"
-import { type Extras, noExtras, type Prepared, prepare, type SimulationSetup } from "./setup.ts"
+import { describeSearch } from "./provenance.ts"
+import { readSetup, type SetupOrScenario } from "./read-setup.ts"
+import { type Extras, noExtras, type Prepared, prepare, type SimulationSetup, sourceOf } from "./setup.ts"
 import { timelineOf } from "./timeline.ts"
 
 /** A cluster or ensemble, with the events that have led to it. It has settled, unless a race has kept it from that. */
 export interface Simulation<Name extends SimulatedModel = SimulatedModel> {
-  readonly setup: Pick<SimulationSetup<Name>, "model" | "config" | "leader">
+  readonly setup: Pick<SimulationSetup<Name>, "model" | "extends" | "config" | "leader" | "allowedLosses" | "knownBugs">
   /** For `leaderOf`, `isrOf`, `votesOf` and the other readers. */
   readonly state: StateOf<Name>
   /** What came of the last event. At the start, its `event` is empty. */
@@ -34,10 +40,10 @@ export interface Simulation<Name extends SimulatedModel = SimulatedModel> {
 
 /**
  * A healthy cluster or ensemble, after some `events` if you give any. It throws if one of them is impossible.
- * @example const cluster = simulate({ model: "kraft", config: { kafka: { brokers: 3 } } }, ["write", "crash leader"])
+ * @example const cluster = simulate({ extends: "recommended" }, ["write", "crash leader"])
  */
-export function simulate<Name extends SimulatedModel>(
-  setup: SimulationSetup<Name> | ClusterFilesSetup<Name>,
+export function simulate<Name extends SimulatedModel = "kraft">(
+  setup: SetupOrScenario<Name>,
   events: readonly NoInfer<EventsOf<Name>>[] = [],
 ): Simulation<Name> {
   if (!Array.isArray(events))
@@ -45,14 +51,32 @@ export function simulate<Name extends SimulatedModel>(
       "USAGE",
       `simulate: expected a list of events, such as ["write"], found ${JSON.stringify(events)}`,
     )
-  let cluster = begin(prepare(readClusterFiles("simulate", setup as SimulationSetup), noExtras)) as Simulation<Name>
+  let cluster = begin(prepare(readSetup("simulate", setup), noExtras)) as Simulation<Name>
+  refuseImplausibleGuess(linkOf(cluster, "simulate").prepared)
   for (const [index, event] of events.entries()) {
     cluster = step(cluster, event)
     const { outcome, event: text, notes } = cluster.result
-    if (outcome === "impossible")
-      throw new QuorateError("USAGE", `simulate: events.${index}: ${text} is not possible: ${notes[0]}`)
+    const lostQuorum = describeLostQuorum(sourceOf(linkOf(cluster, "simulate").prepared.setup), cluster.state, events)
+    if (lostQuorum !== undefined)
+      throw new QuorateError("USAGE", `simulate: events.${index}: after ${text}, ${lostQuorum}`)
+    if (outcome !== "impossible") continue
+    const hint = linkOf(cluster, "simulate").prepared.plan.ample.guess ? `\n${recommendation}` : ""
+    throw new QuorateError("USAGE", `simulate: events.${index}: ${text} is not possible: ${notes[0]}${hint}`)
   }
   return cluster
+}
+
+/** A simulation is one cluster, so it cannot try another replication factor, as a check does. */
+function refuseImplausibleGuess({ plan: { ample } }: Prepared): void {
+  const topics = ample.guess ? Object.values((partAt(ample.config, ["kafka"]) as KafkaConfig).topics) : []
+  const topic = topics.find(
+    (one) => one.replicas === undefined && one.replicationFactor === 1 && one.minInsyncReplicas > 1,
+  )
+  if (topic === undefined) return
+  throw new QuorateError(
+    "USAGE",
+    `simulate: min.insync.replicas is ${topic.minInsyncReplicas}, but the replication factor is omitted, and Kafka's default is 1. Set "default.replication.factor" under config.kafka, or add extends: "recommended"`,
+  )
 }
 
 /**
@@ -112,7 +136,7 @@ function publish(parts: Omit<SimulationLink, "cluster">, result: EventOutcome): 
     },
   ) as Simulation
   const link = register({ ...parts, cluster })
-  return Object.freeze(withText(cluster, () => `\n${timelineOf(cluster)}\n`))
+  return Object.freeze(withText(cluster, () => ["", timelineOf(cluster), ...describeSearch(link), ""].join("\n")))
 }
 
 function advance(link: SimulationLink, item: Item): Simulation {
@@ -137,17 +161,27 @@ function parseItem({ plan }: Prepared, item: Item): readonly PlannedEvent[] {
 function addExtras(link: SimulationLink, events: readonly PlannedEvent[]): Extras | undefined {
   const { words, extras, plan } = link.prepared
   const nameOf = ({ word }: Pick<PlannedEvent, "word">): string => (word === undefined ? "" : nameOfWord(word))
-  const missing = events.filter((event) => !words.has(nameOf(event)))
+  const acksOf = (event: Pick<PlannedEvent, "word" | "text">): string | undefined =>
+    plan.file.system.name !== "zookeeper" && nameOf(event) === "write"
+      ? /acks=(all|-?1|0)\b/.exec(event.text)?.[1]?.replace("-1", "all")
+      : undefined
+  const lacksAcks = (acks: string | undefined): boolean =>
+    acks !== undefined && !allowedAcks(partAt(plan.ample.config, ["kafka"]) as KafkaConfig).some((one) => one === acks)
+  const missing = events.filter((event) => !words.has(nameOf(event)) || lacksAcks(acksOf(event)))
   if (missing.length === 0) return undefined
   const earlier = listLinks(link)
     .flatMap(({ item }) => item ?? [])
     .map((text) => parseEvent(plan.file.vocabulary, text))
+  const all = [...earlier, ...events]
   return {
     ...extras,
     words: [...new Set([...extras.words, ...missing.map(nameOf)])].toSorted(),
-    shaping: [...earlier, ...events].flatMap((event) =>
-      plan.file.vocabulary.eventNeeds[nameOf(event)]?.included === "byArguments" ? event.text : [],
-    ),
+    shaping: [
+      ...all.flatMap((event) =>
+        plan.file.vocabulary.eventNeeds[nameOf(event)]?.included === "byArguments" ? event.text : [],
+      ),
+      ...new Set(all.flatMap((event) => (acksOf(event) === undefined ? [] : `write acks=${acksOf(event)}`))),
+    ],
   }
 }
 

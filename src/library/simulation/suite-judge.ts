@@ -1,30 +1,29 @@
-// Decides whether a run fails a suite, and remembers the known bugs and allowed losses that the other runs have hit.
+// Remembers why the runs of a suite have failed, and the known bugs and allowed losses that the other runs have hit.
 
-import { budgetLeft, isNotice } from "../../engine/index.ts"
-import { isUnbudgeted, withAllowedLosses } from "../../formats/spec/allowed-losses.ts"
-import type { KnownBug } from "../../formats/spec/known-bugs.ts"
+import type { RunFinding } from "../../incidents/findings/evidence.ts"
+import { isAboutLoss } from "../../incidents/result/loss-properties.ts"
+import type { Accepted } from "../../report/decide.ts"
+import { describeCause } from "../../report/text.ts"
+import type { Strictness } from "../strictness.ts"
 import { guaranteesOf } from "./guarantees.ts"
-import { clusterSettles, judgeEvents, judgeRun, listApplied } from "./judge-run.ts"
-import { type Attribution, attribute, type Excuse, type NewViolation } from "./known-bugs.ts"
-import { endOf, type SimulationLink } from "./links.ts"
-import type { Strictness } from "./strictness.ts"
+import type { SimulationLink } from "./links.ts"
+import { judgeSimulation, listNotices, type RunFailure, type RunVerdict } from "./run-verdict.ts"
 
 /** A loss or another outcome that the real system allows. */
 export interface AllowedLoss {
-  /** The name of a notice, or the fault's key under `allowedLosses` of a scenario. */
+  /** Its key under `allowedLosses`, or the name of a notice. */
   readonly name: string
   readonly says: string
 }
 
-/** Why a run fails. Only with `strict` can an allowed loss be the reason. */
-export type RunFailure = NewViolation | { readonly loss: AllowedLoss }
-
 export class SuiteJudge {
   readonly #strict: Strictness
-  readonly knownBugs = new Map<string, KnownBug>()
+  readonly knownBugs = new Map<string, { readonly id: string; readonly says: string }>()
   readonly losses = new Map<string, AllowedLoss & { readonly runs: number }>()
-  /** The runs that have passed. */
-  runs = 0
+  /** By cause: the first finding that did not fail its run. */
+  readonly tolerated = new Map<string, RunFinding>()
+  /** All that the setups of those runs accept. */
+  readonly #accepted = new Set<Accepted>()
   runsWithKnownBugs = 0
   /** The runs that passed as hits of a known bug, and whose bug `nameKnownBugs` has yet to name. */
   readonly #unnamed: { readonly link: SimulationLink; readonly run: number }[] = []
@@ -37,10 +36,17 @@ export class SuiteJudge {
     this.#strict = strict
   }
 
-  /** A run that passes is counted, unless it is only a candidate of shrinking. */
-  fails(link: SimulationLink, isCounted: boolean): boolean {
-    const failure = this.#judge(link, isCounted)
+  get accepted(): Accepted {
+    const all = [...this.#accepted]
+    return { losses: all.flatMap(({ losses = [] }) => losses), bugs: all.flatMap(({ bugs = [] }) => bugs) }
+  }
+
+  /** A run that passes is counted under its `number`, unless it is only a candidate of shrinking. */
+  fails(link: SimulationLink, number?: number): boolean {
+    const verdict = judgeSimulation(link, this.#strict, this.#namesAll)
+    const [failure] = verdict.failures
     if (failure !== undefined) this.#failures.set(link, failure)
+    else if (number !== undefined) this.#count(link, verdict, number)
     return failure !== undefined
   }
 
@@ -49,98 +55,48 @@ export class SuiteJudge {
     return this.#failures.get(link)
   }
 
-  #judge(link: SimulationLink, isCounted: boolean): RunFailure | undefined {
-    const attributions = this.#attribute(link, this.#namesAll)
-    const violation = attributions.find((one) => one.violation !== undefined)?.violation
-    if (violation !== undefined) return violation
-    const losses = isCounted || this.#strict !== false ? listAllowedLosses(link) : []
-    const loss = losses.find(({ name }) => this.#failsOn("allowed-losses", name))
-    if (loss !== undefined) return { loss }
-    if (!isCounted) return undefined
-    this.#countKnownBug(link, attributions)
-    for (const one of losses) this.losses.set(one.name, { ...one, runs: (this.losses.get(one.name)?.runs ?? 0) + 1 })
-    return undefined
-  }
-
   /**
    * Names the bugs behind the hits that were put aside. Returns the number of a run whose violation turns out to be no known bug. From
    * then on each violation is examined that closely, so that the run fails when it is generated again.
    */
   nameKnownBugs(): number | undefined {
     for (const { link, run } of this.#unnamed.splice(0)) {
-      const attributions = this.#attribute(link, true)
-      this.#namesAll = attributions.some(({ violation }) => violation !== undefined)
-      if (this.#namesAll) return run
-      this.#noteNames(attributions)
+      const { failures, tolerated } = judgeSimulation(link, this.#strict, true)
+      if (failures.length > 0) {
+        this.#namesAll = true
+        return run
+      }
+      this.#note(link, tolerated)
     }
     return undefined
   }
 
-  #attribute(link: SimulationLink, wantsName: boolean): readonly Attribution[] {
-    return this.#listExcuses(link).map((excuse) => attribute(link, excuse, wantsName))
-  }
-
-  /** The 1st, 4th, 16th… hit of each property gets its name later, so naming takes a shrinking share of the time. */
-  #countKnownBug(link: SimulationLink, attributions: readonly Attribution[]): void {
-    const [first] = judgeRun(link).violations
-    const run = this.runs++
-    if (first === undefined) return
-    this.runsWithKnownBugs += 1
-    const hits = (this.#hits.get(first.property) ?? 0) + 1
-    this.#hits.set(first.property, hits)
-    if (attributions.some(({ knownBug }) => knownBug)) this.#noteNames(attributions)
-    else if (Number.isInteger(Math.log2(hits) / 2)) this.#unnamed.push({ link, run })
-  }
-
-  #noteNames(attributions: readonly Attribution[]): void {
-    for (const { knownBug } of attributions) if (knownBug) this.knownBugs.set(knownBug.id, knownBug)
-  }
-
-  #failsOn(sort: "known-bugs" | "allowed-losses", name: string): boolean {
-    const strict = this.#strict
-    return typeof strict === "boolean" ? strict : strict.includes(sort) || strict.includes(name)
-  }
-
-  /**
-   * Which known bugs excuse which properties. As in `check`, a main property is excused only by the bugs that the
-   * latest release still has (`openBugs`). Any other is excused by all bugs of the setup's release.
-   */
-  #listExcuses({ prepared }: SimulationLink): readonly Excuse[] {
-    const { isMain, openBugs, context } = guaranteesOf(prepared)
-    const tolerated = (bugs: readonly KnownBug[]) => bugs.filter(({ id }) => !this.#failsOn("known-bugs", id))
-    const ofRelease = context.plan.knownDefects
-    if (ofRelease === openBugs) return [{ bugs: tolerated(openBugs), covers: () => true }]
-    const matters = (property: string): boolean => isMain(property) || property === clusterSettles.name
-    return [
-      { bugs: tolerated(ofRelease.filter(({ id }) => openBugs.some((bug) => bug.id === id))), covers: matters },
-      { bugs: tolerated(ofRelease), covers: (property) => !matters(property) },
+  #count(link: SimulationLink, { tolerated, ofKnownBug }: RunVerdict, run: number): void {
+    this.#note(link, tolerated)
+    const notices = listNotices(link).filter(({ property }) => !isAboutLoss(property))
+    const losses = [
+      ...tolerated.flatMap(({ cause }) => ("loss" in cause ? { name: cause.loss, says: describeCause(cause) } : [])),
+      ...notices.map(({ property, says }) => ({ name: property, says })),
     ]
+    for (const [name, loss] of new Map(losses.map((one) => [one.name, one])))
+      this.losses.set(name, { ...loss, runs: (this.losses.get(name)?.runs ?? 0) + 1 })
+    if (ofKnownBug === undefined) return
+    this.runsWithKnownBugs += 1
+    const hits = (this.#hits.get(ofKnownBug) ?? 0) + 1
+    this.#hits.set(ofKnownBug, hits)
+    // The 1st, 4th, 16th… hit of each property gets its name later, so naming takes a shrinking share of the time.
+    const isNamed = tolerated.some(({ cause }) => cause.kind === "known-bug")
+    if (!isNamed && Number.isInteger(Math.log2(hits) / 2)) this.#unnamed.push({ link, run })
   }
-}
 
-/**
- * The notices of a run, and the fault whose exemption it has needed. To find that fault, a run that passed is judged
- * again without the exemptions, and then with that of one fault at a time. A key of `allowedLosses` usually names the
- * fault's budget.
- */
-function listAllowedLosses(link: SimulationLink): readonly AllowedLoss[] {
-  const notices = judgeRun(link).notices.map(({ name, says }) => ({ name, says }))
-  const { unexempted, context } = guaranteesOf(link.prepared)
-  const { system, model } = link.prepared.plan.ample
-  const { state } = endOf(link)
-  const isSpent = (budget: string): boolean => budgetLeft(state, budget) < budgetLeft(model.initial, budget)
-  const hasCause = (key: string): boolean => (isUnbudgeted(key) ? isSpent("topicsCreated") : isSpent(key))
-  const causes = Object.entries(context.plan.allowedLosses).filter(([key]) => hasCause(key))
-  if (causes.length === 0 || judgeRun(link).violations.length > 0) return notices
-  const run = listApplied(link)
-  const [violation] = judgeEvents(
-    unexempted.filter((one) => !isNotice(one)),
-    run,
-  ).violations
-  const violated = unexempted.filter(({ name }) => name === violation?.property)
-  if (violated.length === 0) return notices
-  const isExemptedBy = ([key, entries]: (typeof causes)[number]): boolean =>
-    judgeEvents(withAllowedLosses(system, model, violated, { [key]: entries }), run).violations.length === 0
-  const [name = ""] = causes.find(isExemptedBy) ?? causes[0] ?? []
-  return [...notices, { name, says: `${violation?.property} exempts what ${name} have cost` }]
+  #note({ prepared }: SimulationLink, findings: readonly RunFinding[]): void {
+    this.#accepted.add(prepared.accepted)
+    for (const finding of findings) {
+      const { cause, isInternal } = finding
+      const key = JSON.stringify([cause, cause.kind === "known-bug" && isInternal])
+      if (!this.tolerated.has(key)) this.tolerated.set(key, finding)
+      const bugs = cause.kind === "known-bug" ? guaranteesOf(prepared).context.plan.knownDefects : []
+      for (const { id, says } of bugs) if ("id" in cause && cause.id === id) this.knownBugs.set(id, { id, says })
+    }
+  }
 }

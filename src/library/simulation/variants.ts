@@ -1,12 +1,17 @@
-// The full search also varies what a setup leaves open: the level of detail, the clients, and what the cluster can grow by.
+// The full search also varies what a setup leaves open: the level of detail, the quorum, and what the cluster can grow by.
 //
 // 1. A setting that the user has written is never changed, and neither is one that would take its effect away.
-// 2. Each model has only a few variants, which bundle their settings, because building a model costs as much as several runs.
-// 3. The settings become part of the run's `setup`, so its timeline and its incident file show them.
+// 2. An omitted setting has Kafka's default. Only a setup that is about a rule of the protocol gets other values, because a rule must
+//    hold in every valid configuration. Such a run accepts what its own weak settings cost.
+// 3. Each model has only a few variants, which bundle their settings, because building a model costs as much as several runs.
+// 4. The settings become part of the run's `setup`, so its timeline and its incident file show them.
 
+import { ruleChoices } from "../../formats/spec/choices.ts"
 import { withValue } from "../../formats/spec/profiled-config.ts"
 import type { Settings } from "../../incidents/events/vocabulary.ts"
+import type { LossName } from "../../report/losses.ts"
 import { partAt } from "../../support/validate.ts"
+import { systems } from "../models.ts"
 import type { SimulatedModel } from "./events.ts"
 import type { SimulationSetup } from "./setup.ts"
 import { readWrittenSetup } from "./written-setup.ts"
@@ -17,6 +22,10 @@ export interface VariantPart {
   readonly unless?: readonly string[]
   /** The levels of detail at which they have an effect. They are left out if the user has written another. */
   readonly levels?: readonly string[]
+  /** Set if they differ from Kafka's defaults. */
+  readonly isOnlyForRules?: true
+  /** The losses that they allow. */
+  readonly accepts?: LossName
 }
 
 export interface Variant {
@@ -31,24 +40,37 @@ export interface Variant {
 const ofProducer = ["kafka.acks", "kafka.clients", "kafka.producers", "transactions"]
 const ofConsumer = ["kafka.consumer", "kafka.clients", "transactions"]
 
-const pipelining: VariantPart = {
+const forRules = (part: VariantPart): VariantPart => ({ ...part, isOnlyForRules: true })
+
+const pipelining = forRules({
   set: { "kafka.producer": "idempotent", "kafka.produceRequests": 3, "kafka.pipelining": true },
   unless: ofProducer,
-}
-const idempotent: VariantPart = { set: { "kafka.producer": "idempotent" }, unless: ofProducer }
-const followerReads: VariantPart = {
+})
+/** Records that only the leader has make logs diverge. */
+const plainProducer = forRules({
+  set: { "kafka.producer": "givesUp", "kafka.acks": ["all", "1"], "kafka.produceRequests": 1 },
+  unless: [...ofProducer, "extends"],
+  accepts: "weakAcks",
+})
+const followerReads = forRules({
   set: { "kafka.consumerReplica": "follower", "kafka.offsetReset": "earliest" },
   unless: ofConsumer,
-}
+})
+const flushing = forRules({ set: { "kafka.flushesEveryRecord": true } })
+const withoutRebalance = forRules({ set: { "kafka.autoLeaderRebalance": false } })
+/** A deleted topic stays deleted, which many bugs of its deletion need. */
+const withoutAutoCreation = forRules({ set: { "kafka.autoCreateTopics": "off" } })
+const severalDisks = forRules({ set: { "kraft.directoryAssignment": "reported" } })
 const spareBroker: VariantPart = { set: { "kafka.spareBrokers": 1 }, unless: ["kafka.brokerIds", "kafka.racks"] }
 const growingTopic: VariantPart = { set: { "kafka.topics": { orders: { expandsTo: 2 } } } }
 const secondLeader: VariantPart = { set: { "kafka.topics": { orders: { startIndex: 1 } } }, unless: ["leader"] }
 const missingTopic: VariantPart = { set: { "kafka.topics": { orders: {}, payments: { exists: false } } } }
 /** Many bugs need a broker without a replica, or the move of an only replica. A property that the user has named may need more replicas. */
-const singleReplica: VariantPart = {
+const singleReplica = forRules({
   set: { "kafka.topics": { orders: {}, reports: { replicationFactor: 1, minInsyncReplicas: 1 } } },
   unless: ["properties"],
-}
+  accepts: "singleReplica",
+})
 const one = (path: string, value: unknown): VariantPart => ({ set: { [path]: value } })
 const startAt = (start: string): VariantPart => ({ set: { start }, unless: ["leader"] })
 
@@ -75,32 +97,34 @@ const shortLog = (snapCount: number, commitLogCount: number): VariantPart => ({
 })
 const eitherWay = one("inFlight", "either")
 
+const plain = [plainProducer, withoutRebalance, withoutAutoCreation]
+
 export const variants: Readonly<Record<SimulatedModel, readonly Variant[]>> = {
   kraft: [
-    { weight: 2.5, parts: [startAt("settled"), growingTopic, spareBroker] },
-    { weight: 2, focus: "reports", parts: [startAt("settled"), singleReplica] },
-    { weight: 2, parts: [startAt("restarted"), pipelining, one("kafka.flushesEveryRecord", true)] },
-    { weight: 2, parts: [followerReads, missingTopic, one("kraft.directoryAssignment", "reported")] },
+    { weight: 2.5, parts: [startAt("settled"), growingTopic, spareBroker, ...plain] },
+    { weight: 2, focus: "reports", parts: [startAt("settled"), singleReplica, ...plain] },
+    { weight: 2, parts: [startAt("restarted"), pipelining, flushing, withoutRebalance] },
+    { weight: 2, parts: [followerReads, missingTopic, severalDisks, plainProducer, withoutAutoCreation] },
     quorum(2, "voters", 3, 1),
     quorum(1, "voters", 2, 1),
     quorum(0.5, "voters", 1, 1),
     quorum(0.5, "raft", 5),
   ],
   cluster: [
-    { weight: 3, parts: [singleServer, startAt("restarted"), growingTopic, spareBroker] },
-    { weight: 2, focus: "reports", parts: [singleServer, startAt("settled"), singleReplica] },
+    { weight: 3, parts: [singleServer, startAt("restarted"), growingTopic, spareBroker, ...plain] },
+    { weight: 2, focus: "reports", parts: [singleServer, startAt("settled"), singleReplica, ...plain] },
     {
       weight: 2,
       parts: [
         ...[singleServer, startAt("settled"), secondLeader, pipelining],
-        ...[one("kafka.flushesEveryRecord", true), one("kafka.reassignsThroughZooKeeper", true)],
+        ...[flushing, withoutRebalance, one("kafka.reassignsThroughZooKeeper", true)],
       ],
     },
     {
       weight: 2,
-      parts: [singleServer, startAt("settled"), followerReads, missingTopic, one("kafka.autoLeaderRebalance", true)],
+      parts: [singleServer, startAt("settled"), followerReads, missingTopic, plainProducer, withoutAutoCreation],
     },
-    { weight: 0.5, isAboutQuorum: true, parts: [idempotent] },
+    { weight: 0.5, isAboutQuorum: true, parts: [] },
   ],
   zookeeper: [
     { weight: 4, isAboutQuorum: true, parts: [grain("server"), clients(0), shortLog(4, 2), eitherWay] },
@@ -123,6 +147,7 @@ export function readWrittenKeys(setup: SimulationSetup): (path: string) => unkno
   const hasTopics = partAt(config, ["kafka", "topics"]) !== undefined || "kafka.topics" in config
   return (path) => {
     if (path === "leader") return leader
+    if (path === "extends") return setup.extends
     if (path === "properties") return setup.properties?.[0]
     // A default for all topics is written into each of them, so only the setup itself says whether it names any.
     if (path === "kafka.topics") return hasTopics || undefined
@@ -132,13 +157,30 @@ export function readWrittenKeys(setup: SimulationSetup): (path: string) => unkno
 }
 
 /** The parts that change nothing which the user has written. */
-export function selectOpenParts({ parts }: Variant, written: (path: string) => unknown): readonly VariantPart[] {
+export function selectOpenParts({ parts }: Variant, setup: SimulationSetup): readonly VariantPart[] {
+  const written = readWrittenKeys(setup)
+  const isForRules = isAboutRules(setup, written)
   const level = written("kraft.grain") ?? written("zookeeper.grain")
   return parts.filter(
-    ({ set, unless = [], levels }) =>
+    ({ set, unless = [], levels, isOnlyForRules }) =>
+      (isForRules || !isOnlyForRules) &&
       [...Object.keys(set), ...unless].every((path) => written(path) === undefined) &&
       (level === undefined || levels?.includes(String(level)) !== false),
   )
+}
+
+/** Whether a setup replaces a rule, or writes a rule choice that is no setting of a real cluster. */
+function isAboutRules(
+  { model, rules = {}, actions = [] }: SimulationSetup,
+  written: (path: string) => unknown,
+): boolean {
+  const system = systems.find(({ name }) => name === model)
+  const isSetting = (labels: object): boolean => Object.values(labels).includes("setting")
+  const writesRule = (system ? ruleChoices(system) : []).some(({ id, labels = {} }) => {
+    const label = labels[String(written(id))]
+    return label === "current" ? !isSetting(labels) : label !== undefined && label !== "setting"
+  })
+  return writesRule || Object.keys(rules).length + actions.length > 0
 }
 
 export function withParts(setup: SimulationSetup, parts: readonly VariantPart[]): SimulationSetup {
@@ -148,5 +190,7 @@ export function withParts(setup: SimulationSetup, parts: readonly VariantPart[])
     (all, [path, value]) => withValue(all, path.split("."), value),
     setup.config ?? {},
   )
-  return { ...setup, config } as SimulationSetup
+  const losses = parts.flatMap(({ accepts }) => (accepts === undefined ? [] : [[accepts, ["affected"]]]))
+  const accepted = losses.length > 0 && { allowedLosses: { ...Object.fromEntries(losses), ...setup.allowedLosses } }
+  return { ...setup, config, ...accepted } as SimulationSetup
 }

@@ -44,6 +44,12 @@ export const brokersAndClients = z.strictObject({
     .describe(
       "The values of acks that a producer can use, unless it is idempotent. Fewer values leave fewer states to search.",
     ),
+  extraAcks: z
+    .array(z.enum(["all", "1", "0"]))
+    .optional()
+    .describe(
+      "Further values of acks for single records, as in the event `write acks=1`. The producer stays as it is for all other records. A record with acks=1 or acks=0 has no sequence number, because Kafka's producer is not idempotent with these values.",
+    ),
   produceRequests: countSchema(
     1,
     5,
@@ -85,6 +91,14 @@ export const brokersAndClients = z.strictObject({
     ),
   ...sharedChoices,
 })
+
+/** A setting of the controller, which both modes have under `kafka`. */
+export const autoLeaderRebalance = z
+  .boolean()
+  .optional()
+  .describe(
+    "auto.leader.rebalance.enable: whether the controller gives partitions back to their preferred leaders without a request.",
+  )
 
 const fixed = z.object(fixedInKraft)
 

@@ -12,6 +12,7 @@
 export { newBroker } from "./actions/brokers/lifecycle.ts"
 export { shutdownOrder, withShutdownOrder } from "./actions/brokers/shutdown-order.ts"
 export { listAllBrokerIds, listBrokerIds } from "./broker-ids.ts"
+export { allowedAcks, producerAcks } from "./client/producer.ts"
 export { brokersAndClients, createKafka, type Kafka, withFixedChoices } from "./config.ts"
 export * from "./decisions/high-watermark.ts"
 export * from "./decisions/leader-election.ts"

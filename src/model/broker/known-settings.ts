@@ -1,14 +1,18 @@
 // Maps the modelled settings of `known-settings/table.ts` to the keys of a cluster. The other rows of that table are only named.
 
-import { assumeOffsetReset, shareOffsetReset } from "./known-settings/consumer.ts"
-import { assumeIdempotence, assumeInFlight, assumeRetries, resolveProducer } from "./known-settings/producer.ts"
+import { resolveProducer } from "./known-settings/producer.ts"
 import { listUnusedKeys, topicSettings } from "./known-settings/table.ts"
 import {
-  assumeMinInsyncReplicas,
-  assumeReplicationFactor,
+  defaultOfTopics,
+  guessReplicationFactor,
   inheritMinInsyncReplicas,
+  resolveBrokers,
+  resolveLeaderRebalance,
 } from "./known-settings/topic-defaults.ts"
 import { noteTopicElections } from "./topic-elections.ts"
+
+/** The topics of a cluster that names none. */
+const defaultTopics = ["orders"]
 
 const switchValues = { true: "on", false: "off" } as const
 
@@ -21,7 +25,7 @@ const switchValues = { true: "on", false: "off" } as const
  * - `takes` tells whether a value is meant for `is`, where the model has a key of the same name too.
  * - `includedIn` names a value that includes another one, so that the two do not conflict.
  * - `implies` gives further keys to set, and `combine` what follows from several settings together.
- * - `assume` reports that the user gave no value and the model's default differs from Kafka's.
+ * - `shared` gives the default of a setting for all topics, and `guess` the values that an omitted one may really have.
  * - `unused` accepts a setting that the model ignores, and says whether that `matters` for a real cluster.
  */
 const inKafka = [
@@ -30,13 +34,15 @@ const inKafka = [
     name: "min.insync.replicas",
     is: "kafka.topics.*.minInsyncReplicas",
     combine: inheritMinInsyncReplicas,
-    assume: assumeMinInsyncReplicas,
+    shared: { value: defaultOfTopics("min.insync.replicas"), members: defaultTopics },
     says: "each topic has its `minInsyncReplicas`; this is the default of topics without one",
   },
   {
     name: "default.replication.factor",
     is: "kafka.topics.*.replicationFactor",
-    assume: assumeReplicationFactor,
+    shared: { value: defaultOfTopics("default.replication.factor"), members: defaultTopics },
+    combine: resolveBrokers,
+    guess: guessReplicationFactor,
     says: "each topic has its `replicationFactor`; this is the default of topics without one",
   },
   {
@@ -74,7 +80,6 @@ const inKafka = [
     values: { true: "idempotent", false: "retries" },
     includedIn: { retries: "givesUp" },
     combine: resolveProducer,
-    assume: assumeIdempotence,
     says: "write `producer`, which is idempotent, retries (resends without sequence numbers) or givesUp (retries=0)",
   },
   {
@@ -83,7 +88,6 @@ const inKafka = [
     values: { "0": "givesUp", "#": "retries" },
     includedIn: { retries: "idempotent" },
     combine: resolveProducer,
-    assume: assumeRetries,
     says: "write `producer`, which is givesUp (retries=0), retries or idempotent",
   },
   {
@@ -98,7 +102,6 @@ const inKafka = [
   {
     name: "max.in.flight.requests.per.connection",
     is: "kafka.produceRequests",
-    assume: assumeInFlight,
     implies: (requests: unknown) => (Number(requests) > 1 ? { pipelining: true } : {}),
     says: "write `produceRequests`, the number of partitions to which a client sends at the same time, and `pipelining: true` for several requests to one partition",
   },
@@ -106,8 +109,6 @@ const inKafka = [
     name: "auto.offset.reset",
     is: "kafka.offsetReset",
     values: { latest: "latest", earliest: "earliest" },
-    combine: shareOffsetReset,
-    assume: assumeOffsetReset,
     unused: { values: ["none"], matters: true, because: "a consumer without a valid position always resets it" },
     says: "write `offsetReset`, which is latest or earliest",
   },
@@ -141,15 +142,17 @@ const inTopics = [
 /** Rejects the settings of the other mode: those of KRaft with ZooKeeper, and the reverse. */
 const refuse = (says: string, ...names: readonly string[]) => names.map((name) => ({ name, says, in: "kafka" }))
 
-const rebalance = { name: "auto.leader.rebalance.enable", in: "kafka" } as const
+const rebalance = {
+  name: "auto.leader.rebalance.enable",
+  in: "kafka",
+  is: "kafka.autoLeaderRebalance",
+  combine: resolveLeaderRebalance,
+  values: { true: true, false: false },
+  says: "write `autoLeaderRebalance`, which is true or false",
+} as const
 
 const withZooKeeper = [
-  {
-    ...rebalance,
-    is: "kafka.autoLeaderRebalance",
-    values: { true: true, false: false },
-    says: "write `autoLeaderRebalance`, which is true or false",
-  },
+  rebalance,
   ...refuse(
     "the model `cluster` has ZooKeeper; write `model: kraft` for a cluster without it",
     "process.roles",
@@ -159,10 +162,8 @@ const withZooKeeper = [
   ),
 ]
 
-const onRequest = "the model `kraft` elects a preferred leader only on request"
-
 const withoutZooKeeper = [
-  { ...rebalance, unused: { matters: true, because: onRequest }, says: onRequest },
+  rebalance,
   ...refuse("the model `kraft` has no ZooKeeper; write `model: cluster` for a cluster with it", "zookeeper.connect"),
 ]
 

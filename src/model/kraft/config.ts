@@ -1,5 +1,6 @@
 import * as z from "zod"
 import { findKafkaErrors, inFlight, listProcessNames, sharedBudgets, start } from "../broker/cluster-config.ts"
+import { autoLeaderRebalance } from "../broker/config.ts"
 import { brokersAndClients, shutdownOrder } from "../broker/index.ts"
 import { withTopicElections } from "../broker/topic-elections.ts"
 import { budgetSchema, optionalBudget } from "../budgets.ts"
@@ -90,7 +91,10 @@ const budgets = sharedBudgets.extend({
 export const kraftClusterConfig = z
   .strictObject({
     kraft: kraftBehaviour.prefault({}).describe("The behaviour of the controllers"),
-    kafka: brokersAndClients.prefault({}).describe("Brokers, topics and clients: their number and behaviour"),
+    kafka: brokersAndClients
+      .extend({ autoLeaderRebalance })
+      .prefault({})
+      .describe("Brokers, topics and clients: their number and behaviour"),
     transactions: transactionsWithKraft,
     start,
     inFlight,

@@ -10,6 +10,8 @@ import type { KraftCluster } from "./state.ts"
 export interface Kraft {
   readonly kafka: Kafka
   readonly rules: ControllerRules
+  /** auto.leader.rebalance.enable */
+  readonly rebalancesLeaders: boolean
   /** Whether some controller is active, so that requests have a response. */
   isActive(state: Pick<KraftCluster, "controller">): boolean
 }
@@ -27,6 +29,7 @@ export function createKraft(config: KraftClusterConfig, replacedRules: ReplacedR
       replacedRules,
     }),
     rules: { ...config.kraft, uncleanElection: config.kafka.uncleanElection, replaced: replacedRules },
+    rebalancesLeaders: config.kafka.autoLeaderRebalance === true,
     isActive: config.kraft.grain === "log" ? () => true : ({ controller }) => controller.isActive === true,
   }
 }

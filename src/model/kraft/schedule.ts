@@ -9,5 +9,5 @@ export const kraftSchedule: readonly string[] = [
     RegisterBroker LearnRegistration ReadMetadata SendHeartbeat AssignReplicasToDirs StopWithoutController HandleAlterPartition
     HandleAlterPartitionResponse RetryAlterPartition`),
   ...dataPlaneSchedule,
-  ...splitWords("RestartBroker ReportOfflineReplicas HealLink HealSite ElectPeriodically"),
+  ...splitWords("RebalanceLeader RestartBroker ReportOfflineReplicas HealLink HealSite ElectPeriodically"),
 ]

@@ -2,7 +2,7 @@
  * Maps the names of Kafka's settings for transactions to the model's configuration. In each entry, `is` is the key of
  * the model that the setting stands for, and `says` is the hint for a user.
  */
-import { assumeIsolation } from "../broker/known-settings/consumer.ts"
+import { resolveConsumers } from "../broker/known-settings/consumer.ts"
 import type { SettingFacts, SettingOutcome } from "../broker/known-settings/facts.ts"
 import { kafkaSettings, listUnusedKeys, withOtherKeys } from "../broker/known-settings/table.ts"
 import {
@@ -18,7 +18,7 @@ const inTransactions = [
     name: "isolation.level",
     is: "transactions.isolationLevel",
     values: { read_committed: "read_committed", read_uncommitted: "read_uncommitted" },
-    assume: assumeIsolation,
+    combine: resolveConsumers,
     says: "write `transactions.isolationLevel`, which is read_committed or read_uncommitted",
   },
   {

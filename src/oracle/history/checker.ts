@@ -1,13 +1,15 @@
+import type { Cause } from "../../report/report.ts"
 import type { LeftOut } from "./read/history.ts"
 import type { HistoryEvent, HistoryLine, HistoryOperation } from "./read/line.ts"
-import type { HistoryReport, HistoryViolation } from "./report.ts"
+import type { SkippedOperation } from "./read/skipped.ts"
+import type { HistoryReport, ResponseExplanation } from "./report.ts"
 
 /**
  * Checks one history of one system, such as Kafka. It gets each line once, in the order of the file, and then one call
  * of `end`. It may check as it goes, or only collect until the end.
  *
  * Invariants:
- * - A finding is certain: no correct system could have given that response, whatever the faults were.
+ * - A finding without `explainedBy` is certain: no system that keeps the property could have given that response.
  * - What the checker cannot decide is in `undecided` or `leftOut`, and never in `findings`.
  * - Work that can take long calls `shouldStop`, and what was found before a stop remains true.
  */
@@ -23,6 +25,10 @@ export interface HistoryCheckResult extends Pick<HistoryReport, "parts" | "undec
   readonly findings: readonly ImpossibleResponse[]
   /** Whether no successful operation shows that a server did any work. */
   readonly isUnreached?: boolean
+  /** Whether something was written, and no read could have shown its loss. */
+  readonly isUnread?: boolean
+  /** Whether a write was acknowledged before it was replicated. */
+  readonly hasWeakAcks?: boolean
   /** Whether `shouldStop` has ended the work that remained after the last line. */
   readonly isStopped?: boolean
   /** What the checker did not judge, and why. */
@@ -30,17 +36,30 @@ export interface HistoryCheckResult extends Pick<HistoryReport, "parts" | "undec
   witness(): HistoryReport["witness"]
 }
 
-/** A response that is certainly impossible. */
+/** The findings of a check with their causes, and those that weak settings allow. */
+export type CausedResult = Pick<HistoryCheckResult, "findings" | "leftOut" | "isStopped">
+
+/** A response that contradicts the others. */
 export interface ImpossibleResponse {
   readonly line: number
+  /** The violated property, if the checker knows it before the explanation. */
+  readonly property?: string
+  /** By default, nothing explains it. */
+  readonly cause?: Cause
+  /** When the system's guarantee covers it, if that depends on more than the history shows. */
+  readonly guarantee?: string
+  /** An operation that the checker did not get, and that may have made this response right. */
+  readonly explainedBy?: SkippedOperation | undefined
   /** Finds the few operations that contradict each other. This may take time; once `shouldStop`, it returns what it has. */
-  explain(): HistoryViolation
+  explain(): ResponseExplanation
 }
 
 /** What a checker can ask for. */
 export interface CheckerContext<E extends HistoryEvent> {
   /** Every loop that can take long asks this. It reads the clock, so ask once in a thousand quick steps. */
   shouldStop(): boolean
+  /** The operations that were left out so far, and may have taken effect. */
+  skipped(): readonly SkippedOperation[]
   /** Reads only these operations once more. Each is given by the numbers of its request and its response. */
   operationsAt(places: readonly OperationLines[]): readonly HistoryOperation<E>[]
 }

@@ -1,6 +1,8 @@
 // The entry point of the history checker. It reads the header of a history, and passes the history to the system that
 // the header names. README.md explains the design and its terms.
 
+import { decide } from "../../report/decide.ts"
+import type { ReportedDoubt } from "../../report/report.ts"
 import { invariant } from "../../support/errors.ts"
 import { checkOptionNames } from "../../support/known-options.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
@@ -17,11 +19,10 @@ import { createHistoryReport, type JudgeHistoryOptions } from "./report-on.ts"
 import { buildTimeline, type HistoryTimeline } from "./timeline.ts"
 import { zooKeeperHistories } from "./zookeeper/index.ts"
 
+type AnySystem = HistorySystem<HistoryEvent, unknown>
+
 /** Each system has events and settings of its own, which only its own functions see. */
-const systems = [kafkaHistories, zooKeeperHistories, registerHistories] as unknown as readonly HistorySystem<
-  HistoryEvent,
-  unknown
->[]
+const systems = [kafkaHistories, zooKeeperHistories, registerHistories] as unknown as readonly AnySystem[]
 
 /** What a timeline needs to know of a verdict. */
 type TimelineVerdict = Pick<HistoryReport, "system" | "stoppedAt"> & {
@@ -48,24 +49,45 @@ export const settingsBySystem: ReadonlyMap<string, Readonly<Record<string, Schem
 )
 
 /**
- * Checks whether a correct system could have returned the responses in a recorded history, as `quorate judge` does.
+ * Checks a recorded history for lost records and impossible responses, as `quorate judge` does.
  *
  * @example
  * const { verdict, violation } = judgeHistory(historyInFile("history.ndjson"))
  * if (verdict === "violated") console.log(violation?.line, violation?.allowed)
  */
 export function judgeHistory(history: History, options: JudgeHistoryOptions = {}): HistoryReport {
-  checkOptionNames("judgeHistory", options, { config: true, shouldStop: true, onVerdict: true })
-  const report = unlessStopped(() => reportBySystem(history, options))
-  if (report !== undefined) return report
-  options.onVerdict?.("undecided")
-  const nothing = { explained: 0, operations: 0, parts: 0, witness: [], undecided: [], leftOut: [] }
-  return { system: "unknown", verdict: "undecided", ...nothing, stoppedAt: 0 }
+  checkOptionNames("judgeHistory", options, { config: true, allowedLosses: true, shouldStop: true, onVerdict: true })
+  return judgeWith(systems, history, options)
 }
 
-function reportBySystem(history: History, options: JudgeHistoryOptions): HistoryReport {
+/**
+ * Asks only whether a correct server with the history's settings can return these responses. So a loss that weak
+ * settings allow passes, and so does a history without reads. This is for tests of a server, or of the model.
+ */
+export const checkResponses = (history: History, options: JudgeHistoryOptions = {}): HistoryReport =>
+  judgeWith(systems.map(withoutHarms), history, options)
+
+const withoutHarms = ({ findCauses: _, checker, ...system }: AnySystem): AnySystem => ({
+  ...system,
+  checker(config, around) {
+    const { add, end } = checker(config, around)
+    return { add, end: (isWhole) => ({ ...end(isWhole), isUnread: false }) }
+  },
+})
+
+function judgeWith(known: readonly AnySystem[], history: History, options: JudgeHistoryOptions): HistoryReport {
+  const report = unlessStopped(() => reportBySystem(known, history, options))
+  if (report !== undefined) return report
+  const doubt = { kind: "stopped", says: "the check was stopped before the first operation" }
+  const stopped = decide<never, ReportedDoubt>({ faults: "given", findings: [], doubts: [doubt] })
+  options.onVerdict?.(stopped.verdict, doubt.says)
+  const nothing = { explained: 0, operations: 0, parts: 0, witness: [], undecided: [], leftOut: [] }
+  return { system: "unknown", ...stopped, ...nothing, stoppedAt: 0 }
+}
+
+function reportBySystem(known: readonly AnySystem[], history: History, options: JudgeHistoryOptions): HistoryReport {
   const header = readHeader(history)
-  const system = systems.find(({ name }) => name === header.system)
+  const system = known.find(({ name }) => name === header.system)
   if (system !== undefined) return createHistoryReport(system, history, header, options)
   const valid = formatSuggestion(
     header.system,

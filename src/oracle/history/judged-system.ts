@@ -1,5 +1,5 @@
 import type * as z from "zod"
-import type { CheckerContext, HistoryChecker } from "./checker.ts"
+import type { CausedResult, CheckerContext, HistoryChecker, HistoryCheckResult } from "./checker.ts"
 import type { EventSchemas } from "./read/event-reader.ts"
 import type { HistoryEvent, HistoryOperation } from "./read/line.ts"
 import type { ToldOperation } from "./report.ts"
@@ -10,9 +10,14 @@ export interface HistorySystem<E extends HistoryEvent, C> extends EventSchemas {
   /** The `config` in the header of a history, and the settings that it gives the checker. */
   readonly settings: z.ZodType<C>
   checker(config: C, around: CheckerContext<E>): HistoryChecker<E>
+  /** For a system whose settings can allow harm. `accepted` has the names under `allowedLosses`. */
+  findCauses?(checked: HistoryCheckResult, config: C, recheck: Recheck<C>, accepted: readonly string[]): CausedResult
   /** A request and its response in words: `reads /a`, `"d1", version 1`. */
   textOf(operation: HistoryOperation<E>): { readonly request: string; readonly answer: string }
 }
+
+/** Checks the same history with other settings. */
+export type Recheck<C> = (config: C) => HistoryCheckResult
 
 /** An operation as a report shows it. */
 export function reportOperation<E extends HistoryEvent>(

@@ -1,7 +1,7 @@
 // Shortens the texts of a violation, so that a report stays readable even if a response has a million records.
 
 import { formatCount } from "../../support/text.ts"
-import type { HistoryViolation, ToldOperation } from "./report.ts"
+import type { ResponseExplanation, ToldOperation } from "./report.ts"
 
 /** How many characters stay at each end of a long text, and how many right responses are named. */
 const endLength = 250
@@ -21,7 +21,7 @@ const truncateOperation = ({ lines, process, request, answer }: ToldOperation): 
   answer: truncate(answer),
 })
 
-export function truncateViolation(violation: HistoryViolation): HistoryViolation {
+export function truncateViolation(violation: ResponseExplanation): ResponseExplanation {
   const { part, operation, allowed, matters } = violation
   const more = allowed.length > allowedMax ? [formatCount(allowed.length - allowedMax, "other response")] : []
   return {

@@ -16,11 +16,11 @@ describe("a transaction that another process commits", () => {
   const commit = (transactionalId?: string, process = "committer") => does(process, "commit", { transactionalId })
 
   test("belongs to its transactional id", () => {
-    expect(outcomeOf([opened("x", "a", 0), commit("x"), read("0a")])).toBe("allowed")
+    expect(outcomeOf([opened("x", "a", 0), commit("x"), read("0a")])).toBe("passed")
     expect(outcomeOf([opened("x", "a", 0), commit("x"), read("")])).toBe("acknowledged-records-survive")
     for (const process of ["committer", "writer"]) {
       const both = [...opened("x", "a", 0), ...opened("y", "b", 1), commit("x", process)]
-      expect(outcomeOf([both, read("0a")])).toBe("allowed")
+      expect(outcomeOf([both, read("0a")])).toBe("passed")
       expect(outcomeOf([both, read("0a 1b")])).toBe("only-committed-is-visible")
     }
   })
@@ -39,7 +39,7 @@ describe("a transaction that another process commits", () => {
 test("a name that is nearly a known one is named, and leaves open only a verdict that depends on it", () => {
   const misspelt = (records: string) => reportOn([wrote("ann", "a", 0), fetched(records, { Final: true })])
   expect([misspelt("0a").verdict, misspelt("").verdict, misspelt("0b").verdict]).toEqual([
-    "allowed",
+    "passed",
     "undecided",
     "violated",
   ])

@@ -1,5 +1,6 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
+import { chaosReportOf } from "../../../test/helpers/chaos/reports.ts"
 import { readerOf, textOf } from "../../../test/helpers/page/reading.ts"
 import { fileIn } from "../../../test/helpers/toy-io.ts"
 import { buildChaosPage } from "../../cli/chaos/page.ts"
@@ -10,7 +11,7 @@ const { folder, reading } = readerOf("quorate-chaos-")
 
 const markup = "<img src=x><script>alert(1)</script>"
 const instances = Array.from({ length: 10 }, (_, index) => `instance ${index + 1}`)
-const timeline: RunTimeline = {
+const chart: RunTimeline = {
   seconds: 100,
   lanes: [...instances, "broker 1", "broker 2", "broker 3", "dependency 127.0.0.1:5432"],
   record: markup,
@@ -32,29 +33,21 @@ const timeline: RunTimeline = {
   ],
 }
 const failure: ShrunkFailure = {
-  promise: "at-least-once",
+  property: "at-least-once",
   says: `${markup} is missing`,
-  story: [markup],
+  timeline: [markup],
+  cause: { kind: "within-guarantee" },
   output: [],
   plan: [],
   shrunkFrom: 0,
   reruns: 3,
   repeats: 3,
   foundAfter: 1,
-  timeline,
+  chart,
 }
 
-function pageOf(parts: Partial<ChaosReport>): string {
-  const report: ChaosReport = {
-    verdict: "violated",
-    checks: {},
-    fired: {},
-    doubts: [],
-    runs: 9,
-    seed: 1,
-    seconds: 9,
-    ...parts,
-  }
+function pageOf(parts: Partial<ChaosReport>, failures: readonly ShrunkFailure[] = []): string {
+  const report = chaosReportOf(failures, parts)
   return fileIn(folder, "chaos.html", renderPage(buildChaosPage(report, markup, ["replay first", "replay second"])))
 }
 
@@ -62,7 +55,7 @@ const visible = (page: Page, selector: string): Promise<string[]> =>
   page.locator(`${selector}:visible`).allTextContents()
 
 test("each failure has its replay command and its log, which the keyboard reaches from the timeline", async () => {
-  await reading(pageOf({ failure, otherFailures: [failure] }), async (page) => {
+  await reading(pageOf({}, [failure, failure]), async (page) => {
     expect(await visible(page, ".summary .code")).toEqual(["replay first", "replay second"])
     expect(await page.$$("img, script")).toEqual([])
     expect(await visible(page, "#run-1 .log p")).toEqual([`  0.600 instance 1 ERROR ${markup}`])
@@ -78,7 +71,7 @@ test("each failure has its replay command and its log, which the keyboard reache
 })
 
 test("the record's arrow joins its lanes, and 14 lanes fit a wide and a narrow screen", async () => {
-  await reading(pageOf({ verdict: "undecided", doubts: ["a stall did not repeat"], timeline }), async (page) => {
+  await reading(pageOf({ doubts: [{ kind: "slow", says: "a stall did not repeat" }], chart }), async (page) => {
     const middleOf = (selector: string) =>
       page.$eval(selector, (one) => (one.getBoundingClientRect().left + one.getBoundingClientRect().right) / 2)
     await page.check("input")
@@ -98,7 +91,7 @@ test("a passed check shows what was tested, and what was not", async () => {
     verdict: "passed",
     checks: { "at-least-once": 1200 },
     outputs: { invoices: 1234 },
-    fired: { "lose-answer": 2 },
+    fired: { "lose-response": 2 },
     unfired: { kill: "too few runs", stop: "too few runs" },
     notes: ["one run at a time"],
   })

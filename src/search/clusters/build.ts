@@ -12,6 +12,7 @@ import { propertiesByName } from "../../formats/spec/system.ts"
 import { toOverrides, tryOverrides, type Variations, type VaryAlternative } from "../../formats/spec/variations.ts"
 import { cached } from "../../support/collections.ts"
 import { invariant, QuorateError } from "../../support/errors.ts"
+import { isInternal, needsHistory } from "../leniency.ts"
 import { type SearchPlan, selectPlanProperties } from "../plan.ts"
 import { newClusterFitter } from "./needs-quorum.ts"
 
@@ -29,6 +30,8 @@ export interface ClusterSpec {
   readonly fixedBugs: readonly string[]
   /** Undoes the replaced rules, and the choices that no release has. */
   readonly originalRules?: true
+  /** Leaves out the properties of the servers' internal state, which a known bug violates before it harms clients. */
+  readonly isClientsOnly?: true
 }
 
 /** The scenario's own cluster, without an alternative of `vary`. */
@@ -87,7 +90,12 @@ export function newClusterBuilders(plan: SearchPlan): ClusterBuilders {
 
   const newBuilder = (history: "usual" | "forNotices") => (spec: ClusterSpec) => {
     const settings = listSettings(plan, spec)
-    const key = JSON.stringify([settings.map(({ text }) => text), history, hasReplacedRules && spec.originalRules])
+    const key = JSON.stringify([
+      settings.map(({ text }) => text),
+      history,
+      hasReplacedRules && spec.originalRules,
+      spec.isClientsOnly,
+    ])
     const cluster = cached(kept, key, () =>
       workFor("building", () => buildCluster(spec, settings, history === "forNotices")),
     )
@@ -110,14 +118,17 @@ export function newClusterBuilders(plan: SearchPlan): ClusterBuilders {
     // The trace of a notice replays only in a model that remembers what it needs.
     const isForNotice =
       goal !== undefined && propertiesByName(system, plain).some((one) => one.name === goal && isNotice(one))
-    const config = isForNotice ? watched : plain
     try {
+      const selected = selectPlanProperties({ ...plan, system }, plain).filter(
+        (one) => !spec.isClientsOnly || !isInternal(plan, one),
+      )
+      const config = isForNotice || needsHistory(system, selected) ? watched : plain
       const startDifferences = new Set<string>()
       const model = observeCalls(
         ({ rule, differs }) => differs && startDifferences.add(rule),
         () => system.model(isWatched && goal === undefined ? watched : config),
       )
-      const fitted = fitToCluster({ config, model, properties: selectPlanProperties({ ...plan, system }, config) })
+      const fitted = fitToCluster({ config, model, properties: selected })
       return { config, model, startDifferences, properties: withAllowedLosses(system, model, fitted, allowedLosses) }
     } catch (error) {
       if (error instanceof QuorateError && error.code === "BAD_SPEC" && settings.length > 0) return undefined

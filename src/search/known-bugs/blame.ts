@@ -4,6 +4,7 @@
 import type { SearchFinding } from "../clusters/build.ts"
 import { reproduceIn } from "../clusters/reproduce.ts"
 import type { SearchContext } from "../context.ts"
+import { findCauseByDesign } from "../leniency.ts"
 import { dropSteps } from "../shrink/steps.ts"
 import { failsWithOriginalRules } from "./control.ts"
 
@@ -25,13 +26,16 @@ export function blame(
   // Bugs that are known to violate this property come first. One that only causes stalls explains no safety violation.
   const suspects = knownDefects
     .filter(({ id, onlyStalls }) => !fixedBugs.includes(id) && !(onlyStalls && healing === undefined))
-    .toSorted((a, b) => Number(b.property === property) - Number(a.property === property))
+    .toSorted((a, b) => measureLikeness(b.property, property) - measureLikeness(a.property, property))
     .map(({ id }) => id)
   if (suspects.length === 0) return found
   const reproduceWithFixes = (finding: SearchFinding, ids: readonly string[]) =>
     reproduceIn(build, finding, { fixedBugs: [...fixedBugs, ...ids] })
   const whole = reproduceWithFixes(found, suspects)
   if (whole !== undefined) return whole
+  // Fixes can derail any trace, and that must not turn a loss by design into a bug.
+  const cluster = context.plan.leniency && build(found.spec)
+  if (cluster && findCauseByDesign(context.plan, cluster, found.violation)) return found
   const short = dropSteps(context, found)
   const remaining = reproduceWithFixes(short, suspects)
   if (remaining !== undefined) return remaining
@@ -43,6 +47,10 @@ export function blame(
   const isKnown = failsWithOriginalRules(context, short, knownBug) || context.shouldStop()
   return isKnown ? { ...short, knownBug } : short
 }
+
+/** A bug that takes an acknowledged record from a replica is also the likeliest cause of its loss. */
+const measureLikeness = (ofBug: string, violated: string): number =>
+  ofBug === violated ? 2 : Number([ofBug, violated].every((name) => name.includes("acknowledged-records")))
 
 /**
  * The length of the shortest prefix that is enough, given that the whole list is. Each try builds a model, and the likeliest suspects

@@ -46,6 +46,12 @@ const withinGivenEvents: readonly ShrinkPass[] = [
 export const shrinkFinding = (context: SearchContext, found: NumberedFinding): SearchFinding =>
   withShortHealing(context, found, (limited) => shrinkAsNewBug(limited, found))
 
+/** Shrinks the hit of a known bug, as far as it stays a hit of that bug. */
+export function shrinkHit(context: SearchContext, hit: SearchFinding, id: string): SearchFinding {
+  const shrunk = withShortHealing(context, hit, (limited) => shrinkClusterAndSteps(limited, hit))
+  return blame(context, shrunk).knownBug === id ? shrunk : dropFixes(context, hit)
+}
+
 /** Shrinks a timing of given events. */
 export const shrinkTiming = (context: SearchContext, found: SearchFinding): SearchFinding =>
   withShortHealing(context, found, (limited) => runPasses(limited, found, withinGivenEvents))

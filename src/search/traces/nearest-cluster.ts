@@ -41,7 +41,8 @@ export function newNearestCluster(plan: SearchPlan): (wanted: unknown) => readon
   const varying = [...new Set(lists.flat().flatMap((leaves) => [...leaves.keys()]))]
 
   function costOf(key: string, allowed: unknown, wanted: unknown): number {
-    if (sameData(allowed, wanted)) return 0
+    // An optional switch that is absent is off.
+    if (sameData(allowed ?? false, wanted ?? false)) return 0
     if (sizes.includes(key)) return costs.size
     if (key.startsWith("budgets.")) return Number(allowed) < Number(wanted) ? costs.number : 0
     if (allowed === undefined || wanted === undefined) return wanted === undefined ? costs.extra : costs.setting

@@ -9,8 +9,9 @@ import { toOverrides, tryOverrides } from "../../formats/spec/variations.ts"
 import type { StoredTrace } from "../../formats/trace/stored.ts"
 import { formatPath } from "../../support/problem.ts"
 import { partAt } from "../../support/validate.ts"
-import { type BuiltCluster, budgetsIn, countSpentBudgets } from "../clusters/build.ts"
-import type { SearchPlan } from "../plan.ts"
+import { type BuiltCluster, budgetsIn, type ClusterSpec, countSpentBudgets } from "../clusters/build.ts"
+import { isSafety, type SearchPlan } from "../plan.ts"
+import type { FittedTrace } from "./fit.ts"
 
 /** Whether a cluster checks the property of a trace, and has the budgets for its faults and requests. */
 export function allowsTrace({ config, model, properties }: BuiltCluster, { property, steps }: StoredTrace): boolean {
@@ -61,4 +62,13 @@ export function findSuspects(
   return knownDefects.filter(({ correction }) =>
     correction.some(({ path }) => partAt(config, path) !== released.get(formatPath(path))),
   )
+}
+
+/** The cluster in which the trace of a bug runs on the release as it is. A slow timer would change how that trace starts. */
+export function toUnfixedSpec({ system, config }: SearchPlan, { spec, trace }: FittedTrace): ClusterSpec {
+  const isOn = (one: unknown, key: string): boolean => partAt(one, key.split(".")) === true
+  const isOfSafety = propertiesByName(system, config).some((one) => one.name === trace.property && isSafety(one))
+  const timers = isOfSafety ? (system.storedTraces?.slowTimers ?? []) : []
+  const off = timers.filter((key) => isOn(config, key) && !isOn(trace.config, key)).map((key) => [key, false])
+  return { ...spec, settings: { ...spec.settings, ...Object.fromEntries(off) }, fixedBugs: [] }
 }

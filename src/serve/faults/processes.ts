@@ -12,12 +12,24 @@ function halt(
   broker: number,
 ): ActiveFault {
   if (!context.driver.tryEvent(action, { broker })) refuse(`broker ${broker} is already down`)
+  // In a controlled shutdown, the controller of a combined node stops after its broker.
+  if (action === "ShutDownBroker") context.settle()
+  if (isCombined(context, broker)) context.driver.tryEvent("CrashController", { voter: broker })
   context.settle()
   return { command: `${command} ${broker}`, kind: "broker", id: broker, repair: () => start(context, broker) }
 }
 
-function start({ driver }: ClusterFaultContext, broker: number): void {
-  if (!driver.tryEvent("RestartBroker", { broker })) refuse(`broker ${broker} is still stopping`)
+const isCombined = ({ server }: ClusterFaultContext, broker: number): boolean => broker <= server.plan.combinedNodes
+
+function startController(context: ClusterFaultContext, broker: number): void {
+  if (!isCombined(context, broker)) return
+  context.driver.tryEvent("RestartController", { voter: broker })
+  context.active.forget("controller", broker)
+}
+
+function start(context: ClusterFaultContext, broker: number): void {
+  if (!context.driver.tryEvent("RestartBroker", { broker })) refuse(`broker ${broker} is still stopping`)
+  startController(context, broker)
 }
 
 export const crash = (context: ClusterFaultContext, broker: number): ActiveFault =>
@@ -44,7 +56,8 @@ export function loseDisk(context: ClusterFaultContext, broker: number): undefine
   if (driver.isUp(broker)) crash(context, broker)
   server.store.noteGarbage()
   // A broker without records has nothing to lose.
-  if (!driver.tryEvent("RestartBrokerWithoutDisk", { broker })) start(context, broker)
+  if (driver.tryEvent("RestartBrokerWithoutDisk", { broker })) startController(context, broker)
+  else start(context, broker)
   active.forget("broker", broker)
 }
 

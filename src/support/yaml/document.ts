@@ -2,6 +2,7 @@
  * Reads YAML into plain data, and remembers the line and column of each key and value, so that later checks can point
  * to them. Only a safe subset of YAML is accepted: one document, without aliases, tags or duplicate keys.
  */
+
 import { join } from "node:path"
 import type { LineCounter, Node, Pair } from "yaml"
 import { cached } from "../collections.ts"
@@ -9,6 +10,8 @@ import { type ErrorCode, invariant } from "../errors.ts"
 import { readText } from "../file.ts"
 import { packageRoot } from "../package-root.ts"
 import { type DataPath, formatPath, type InputProblem, inputError } from "../problem.ts"
+import { findSecretsInData, findSecretsInText } from "../secrets/find.ts"
+import { rememberSecrets } from "../secrets/known.ts"
 import { guardYaml } from "./guard.ts"
 import { loadYaml } from "./library.ts"
 import { parseCached, parseCacheVersion } from "./parse-cache.ts"
@@ -19,6 +22,8 @@ import { explainSyntax } from "./syntax.ts"
 export interface SpecDocument {
   readonly file: string
   readonly data: unknown
+  /** The first line of the text, which may be a comment. */
+  readonly firstLine?: string
   /** The place of the value at a path (or of its key), or of the nearest part above it that is there. */
   place(path: DataPath, part?: "key" | "value"): Pick<InputProblem, "line" | "column">
   /** The single value at a path as it was typed: `0.10`, which is the number 0.1. */
@@ -26,12 +31,10 @@ export interface SpecDocument {
 }
 
 /** Data from a program. It has no lines, so errors name only `file` and the path. */
-export const createDocument = (data: unknown, file: string): SpecDocument => ({
-  file,
-  data,
-  place: () => ({ line: 0, column: 0 }),
-  typed: () => undefined,
-})
+export function createDocument(data: unknown, file: string): SpecDocument {
+  rememberSecrets(findSecretsInData(data))
+  return { file, data, place: () => ({ line: 0, column: 0 }), typed: () => undefined }
+}
 
 /** Each scenario needs the package's own rules, bugs and profiles. They do not change, and parsing them takes about a second. */
 const shipped = new Map<string, SpecDocument>()
@@ -84,6 +87,7 @@ const options = { schema: "core", prettyErrors: false, uniqueKeys: false, logLev
  * Parses a text as one YAML document, and throws a `QuorateError` if it is not valid. Tags and aliases are rejected.
  */
 export function parseText(text: string, file: string, code: ErrorCode = "BAD_SPEC"): SpecDocument {
+  if (!isOwn(file)) rememberSecrets(findSecretsInText(text))
   const yaml = loadYaml()
   const lines = new yaml.LineCounter()
   const at = (offset: number): Pick<InputProblem, "line" | "column"> => position(lines, offset)
@@ -106,10 +110,12 @@ export function parseText(text: string, file: string, code: ErrorCode = "BAD_SPE
 
   const reading = new NodeReader(at)
   const data = reading.read(parsed.contents, [])
+  if (!isOwn(file)) rememberSecrets(findSecretsInData(data))
   if (reading.problems.length > 0) throw inputError(code, file, reading.problems)
   return {
     file,
     data,
+    firstLine: /.*/.exec(text)?.[0] ?? "",
     place: (path, part = "value") => reading.place(path, part),
     typed: (path) => reading.typed(path),
   }

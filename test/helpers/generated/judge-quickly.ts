@@ -11,7 +11,7 @@ import type { ZooKeeperEvent } from "./zookeeper-history.ts"
 
 /** A verdict on a history of ZooKeeper, and the first impossible line. Nothing is explained, because that takes longer. */
 export interface QuickVerdict {
-  readonly verdict: "allowed" | "violated" | "undecided"
+  readonly verdict: "passed" | "violated" | "undecided"
   readonly line?: number | undefined
 }
 
@@ -25,11 +25,12 @@ export function byChecker(events: readonly ZooKeeperEvent[]): QuickVerdict {
   const checker = zooKeeperHistories.checker(config, {
     shouldStop: () => false,
     operationsAt: () => [],
+    skipped: () => [],
   })
   for (const line of lines) checker.add(line)
   const { findings, undecided } = checker.end(true)
   if (findings.length > 0) return { verdict: "violated", line: findings[0]?.line }
-  return { verdict: undecided.length > 0 ? "undecided" : "allowed" }
+  return { verdict: undecided.length > 0 ? "undecided" : "passed" }
 }
 
 /** By the definition. */
@@ -40,7 +41,7 @@ export function byModel(events: readonly ZooKeeperEvent[], statesMax = 20_000): 
   const model = visibleZooKeeper({ ...config, ...inferRules(config, all, ids) })
   const { verdict, explained } = follow(model, lines, zooKeeperObserver(ids), { statesMax })
   if (verdict === "impossible") return { verdict: "violated", line: lines[explained]?.number }
-  return { verdict: verdict === "explained" ? "allowed" : verdict }
+  return { verdict: verdict === "explained" ? "passed" : verdict }
 }
 
 export const verdictOn = (events: readonly ZooKeeperEvent[]): QuickVerdict["verdict"] => byChecker(events).verdict

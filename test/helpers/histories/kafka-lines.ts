@@ -1,4 +1,5 @@
-import { historyOf, judgeHistory } from "../../../src/index.ts"
+import { historyOf } from "../../../src/index.ts"
+import { checkResponses } from "../../../src/oracle/history/judge-history.ts"
 
 /** Small histories of Kafka, in which each operation is one line. */
 
@@ -24,12 +25,12 @@ export const final = { final: true }
 export const timedOut = { type: "info", error: "REQUEST_TIMED_OUT" }
 
 export const reportOn = (lines: Lines, config: Fields = {}) =>
-  judgeHistory(historyOf([{ format: "quorate-history/1", system: "kafka", config }, ...lines.flat()]))
+  checkResponses(historyOf([{ format: "quorate-history/1", system: "kafka", config }, ...lines.flat()]))
 
 /** The property that is violated first, or else the verdict. */
 export function outcomeOf(lines: Lines, config: Fields = {}): string {
   const { verdict, violation } = reportOn(lines, config)
-  return violation?.promise?.name ?? verdict
+  return violation?.property ?? verdict
 }
 
 export const leftOutOf = (lines: Lines, config: Fields = {}): readonly string[] =>

@@ -1,4 +1,4 @@
-import { judgeHistory } from "../../../src/oracle/history/judge-history.ts"
+import { checkResponses } from "../../../src/oracle/history/judge-history.ts"
 import { historyOf } from "../../../src/oracle/history/read/history.ts"
 import { byModel } from "../generated/judge-quickly.ts"
 
@@ -10,13 +10,13 @@ const withHeader = (events: readonly Event[], config: Event) => [
 ]
 
 export const judge = (events: readonly Event[], config: Event = {}) =>
-  judgeHistory(historyOf(withHeader(events, config)))
+  checkResponses(historyOf(withHeader(events, config)))
 
 /** The verdict of the checker, if the model has the same. */
 export function verdict(events: readonly Event[], config: Event = {}): string {
   const found = judge(events, config).verdict
   const defined = byModel(withHeader(events, config)).verdict
-  return found === defined || (found === "unreached" && defined === "allowed")
+  return found === defined || (found === "unreached" && defined === "passed")
     ? found
     : `${found}, but ${defined} by the model`
 }

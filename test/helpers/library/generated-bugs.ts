@@ -1,4 +1,4 @@
-// Bugs that `clusterRuns` must find with fast-check's default of 100 runs, and with its own defaults.
+// Bugs that the basic search of `clusterRuns` must find with fast-check's default of 100 runs, and with its own defaults.
 
 import * as fc from "fast-check"
 import { clusterRuns, clusterSetups, lostRecords, type Simulation, type SimulationSetup, violationsOf } from "quorate"
@@ -21,7 +21,7 @@ export const knownBugs: readonly KnownBug[] = [
   })),
   {
     name: "a loss with acks=1",
-    setup: { model: "kraft" },
+    setup: { model: "kraft", config: { kafka: { acks: 1 } } },
     holds: (cluster) => lostRecords(cluster, { acks: 1 }).length === 0,
     smallest,
   },
@@ -38,6 +38,7 @@ export function findShrunk(
   { setup, holds }: KnownBug,
   seed: number,
 ): { events: Simulation["events"]; config: unknown } | undefined {
-  const cluster = fc.check(fc.property(clusterRuns(clusterSetups(setup)), holds), { seed }).counterexample?.[0]
+  const cluster = fc.check(fc.property(clusterRuns(clusterSetups(setup), { search: "basic" }), holds), { seed })
+    .counterexample?.[0]
   return cluster && { events: cluster.events, config: cluster.setup.config }
 }

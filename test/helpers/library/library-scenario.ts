@@ -7,10 +7,17 @@ import { acknowledgedRecords, always, type KraftCluster } from "../../../src/ind
 /** A definition of the smallest cluster that replicates a record. */
 export const oneRecord = {
   model: "kraft",
+  extends: "recommended",
   otherBudgets: 0,
   config: {
     start: "settled",
-    kafka: { brokers: 2, acks: "all", consumer: "idle", topics: { orders: { partitions: 1, replicationFactor: 2 } } },
+    kafka: {
+      brokers: 2,
+      acks: "all",
+      retries: 0,
+      consumer: "idle",
+      topics: { orders: { partitions: 1, replicationFactor: 2 } },
+    },
     budgets: { records: 1 },
   },
   run: { runs: 12 },

@@ -29,6 +29,9 @@ export interface ExemptionMutant {
   readonly set?: readonly string[]
 }
 
+/** Retries and the leader rebalance would add steps that these cases are not about. */
+const fewSteps = { producer: "givesUp", produceRequests: 1, autoLeaderRebalance: false }
+
 /** The scenario of a mutant. It has all narrow exemptions of its model. */
 export function scenarioOf(
   {
@@ -47,7 +50,7 @@ export function scenarioOf(
     model,
     about: "A test",
     otherBudgets: 0,
-    config,
+    config: "kafka" in config ? { ...config, kafka: { ...fewSteps, ...(config.kafka as object) } } : config,
     allowedLosses,
     run: { engine: "exhaustive" },
     ...(isNamed && { properties: [property] }),

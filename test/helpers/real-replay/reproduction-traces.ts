@@ -9,6 +9,8 @@ const root = toyRoot()
 
 export type WrittenStep = readonly [action: string, choice: object]
 
+const asOnRealServers = { producer: "givesUp", acks: ["all", "1", "0"], produceRequests: 1, autoLeaderRebalance: false }
+
 /** Two brokers with one partition, in which only faults and requests are steps. */
 export function traceFile(
   property: string,
@@ -18,7 +20,7 @@ export function traceFile(
 ): string {
   const topics = { orders: { partitions: 1, replicationFactor: 2, minInsyncReplicas: 1 } }
   const config = {
-    kafka: { brokers: 2, topics, consumer: "idle", ...kafka },
+    kafka: { brokers: 2, topics, consumer: "idle", ...asOnRealServers, ...kafka },
     start: "settled",
     prompt: ["clients", "control", "fetches", "checkpoints"],
     budgets: { ...noKraftBudgets, brokerCrashes: 2, records: 1, cuts: 4, controllerFailovers: 1 },

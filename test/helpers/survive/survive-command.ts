@@ -14,7 +14,7 @@ export function survive(files: Readonly<Record<string, string>> | string, ...wor
   const events = words.includes("--events") ? [] : ["--events", "1"]
   const result = quorate(root, ["survive", ...paths, ...events, ...words], { width: 1_000 })
   const row = (fails: string) => new RegExp(`^${fails}  +(.*)$`, "m").exec(result.out)?.[1]?.split(/ {2,}/)
-  return { ...result, row, title: result.out.split("\n")[0] }
+  return { ...result, row, title: result.out.split("\n")[2] }
 }
 
 export const anyBroker = ["--require", "any broker"]

@@ -2,6 +2,7 @@
 # The trace has 25 steps.
 # See it happen: quorate replay traces/zookeeper/published/Agreement.yaml
 
+format: quorate-trace/2
 property: Agreement
 says: "Of two followers, at least one has delivered every transaction that the other has delivered. Wrong here: PROPOSE goes only to servers that have acknowledged NEWLEADER, and followers accept proposals after a gap"
 model: zookeeper/published

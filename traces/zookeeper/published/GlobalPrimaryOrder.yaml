@@ -2,6 +2,7 @@
 # The trace has 27 steps.
 # See it happen: quorate replay traces/zookeeper/published/GlobalPrimaryOrder.yaml
 
+format: quorate-trace/2
 property: GlobalPrimaryOrder
 says: "A server delivers transactions in the order of their epochs. Wrong here: a follower keeps and delivers transactions that its new leader lacks"
 model: zookeeper/published

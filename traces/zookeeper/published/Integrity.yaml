@@ -2,6 +2,7 @@
 # The trace has 24 steps.
 # See it happen: quorate replay traces/zookeeper/published/Integrity.yaml
 
+format: quorate-trace/2
 property: Integrity
 says: "A follower delivers only transactions that some leader has broadcast. Wrong here: a follower keeps and delivers transactions that its new leader lacks"
 model: zookeeper/published

@@ -2,6 +2,7 @@
 # The trace has 12 steps.
 # See it happen: quorate replay traces/zookeeper/published/Leadership1.yaml
 
+format: quorate-trace/2
 property: Leadership1
 says: "Two established leaders are never in the same epoch. Wrong here: two of four servers are a quorum"
 model: zookeeper/published

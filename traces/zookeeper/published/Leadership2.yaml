@@ -2,6 +2,7 @@
 # The trace has 13 steps.
 # See it happen: quorate replay traces/zookeeper/published/Leadership2.yaml
 
+format: quorate-trace/2
 property: Leadership2
 says: "No epoch ever has more than one established leader. Wrong here: a new epoch is the highest accepted one, instead of a higher one"
 model: zookeeper/published

@@ -2,6 +2,7 @@
 # The trace has 28 steps.
 # See it happen: quorate replay traces/zookeeper/published/LocalPrimaryOrder.yaml
 
+format: quorate-trace/2
 property: LocalPrimaryOrder
 says: "If a leader broadcasts two transactions in one epoch, every server that delivers the second has delivered the first before it. Wrong here: PROPOSE goes only to servers that have acknowledged NEWLEADER, and followers accept proposals after a gap"
 model: zookeeper/published

@@ -2,6 +2,7 @@
 # The trace has 21 steps.
 # See it happen: quorate replay traces/zookeeper/published/PrefixConsistency.yaml
 
+format: quorate-trace/2
 property: PrefixConsistency
 says: "Two servers have the same transactions up to the last one that both have committed. Wrong here: a leader starts with its own history"
 model: zookeeper/published

@@ -2,6 +2,7 @@
 # The trace has 19 steps.
 # See it happen: quorate replay traces/zookeeper/published/PrimaryIntegrity.yaml
 
+format: quorate-trace/2
 property: PrimaryIntegrity
 says: "A broadcasting leader has delivered every transaction of earlier epochs that its followers have delivered. Wrong here: a leader broadcasts before it has delivered its initial history"
 model: zookeeper/published

@@ -2,6 +2,7 @@
 # The trace has 17 steps.
 # See it happen: quorate replay traces/zookeeper/published/ShouldNotBeTriggered-2.yaml
 
+format: quorate-trace/2
 property: ShouldNotBeTriggered
 says: "No server receives a message that does not fit its phase or its history. Wrong here: a PROPOSE for a transaction that came with NEWLEADER is an error"
 model: zookeeper/published

@@ -2,6 +2,7 @@
 # The trace has 25 steps.
 # See it happen: quorate replay traces/zookeeper/published/ShouldNotBeTriggered-3.yaml
 
+format: quorate-trace/2
 property: ShouldNotBeTriggered
 says: "No server receives a message that does not fit its phase or its history. Wrong here: COMMIT-LD carries the zxid that the follower has acknowledged"
 model: zookeeper/published

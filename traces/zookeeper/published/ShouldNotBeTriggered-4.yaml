@@ -2,6 +2,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/zookeeper/published/ShouldNotBeTriggered-4.yaml
 
+format: quorate-trace/2
 property: ShouldNotBeTriggered
 says: "No server receives a message that does not fit its phase or its history. Wrong here: any single server is a quorum"
 model: zookeeper/published

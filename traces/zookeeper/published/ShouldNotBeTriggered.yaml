@@ -2,6 +2,7 @@
 # The trace has 21 steps.
 # See it happen: quorate replay traces/zookeeper/published/ShouldNotBeTriggered.yaml
 
+format: quorate-trace/2
 property: ShouldNotBeTriggered
 says: "No server receives a message that does not fit its phase or its history. Wrong here: PROPOSE goes only to servers that have acknowledged NEWLEADER"
 model: zookeeper/published

@@ -2,6 +2,7 @@
 # The trace has 31 steps.
 # See it happen: quorate replay traces/zookeeper/published/TotalOrder.yaml
 
+format: quorate-trace/2
 property: TotalOrder
 says: "If a server delivers one transaction before another, every server that delivers the second has delivered the first before it. Wrong here: PROPOSE goes only to servers that have acknowledged NEWLEADER, and followers accept proposals after a gap"
 model: zookeeper/published

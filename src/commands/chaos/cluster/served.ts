@@ -21,6 +21,13 @@ function unlessLeaderless<T>(read: () => readonly T[]): readonly T[] {
 const readRecords = (served: ServedCluster, topic: string, from: readonly number[] = []): readonly StoredRecord[] =>
   unlessLeaderless(() => served.records(topic, { from, encoding: "base64" }))
 
+/**
+ * Creates the internal topics, and returns the coordinators that exist. A cluster with fewer brokers than such a topic
+ * has replicas lacks its coordinator, as real Kafka does.
+ */
+const startCoordinators = (served: ServedCluster): readonly ("groups" | "transactions")[] =>
+  (["groups", "transactions"] as const).filter((of) => unlessLeaderless(() => [served.coordinatorOf(of)]).length > 0)
+
 function adaptFaults(served: ServedCluster): ClusterFaults {
   const { inject } = served
   return {
@@ -34,8 +41,7 @@ function adaptFaults(served: ServedCluster): ClusterFaults {
       for (const { topic, index } of partitions) inject("moveLeader", topic, index)
     },
     async moveCoordinators() {
-      inject("moveCoordinator", "groups")
-      inject("moveCoordinator", "transactions")
+      for (const of of startCoordinators(served)) inject("moveCoordinator", of)
     },
     async compact(topic) {
       const before = readRecords(served, topic)
@@ -99,8 +105,7 @@ export async function startServedCluster(
   })
   try {
     // Faults must spare the replicas of the internal topics, so these exist from the start.
-    served.coordinatorOf("groups")
-    served.coordinatorOf("transactions")
+    startCoordinators(served)
   } catch (error) {
     await served.stop()
     throw error

@@ -1,5 +1,4 @@
 import { formatCount } from "../../../support/text.ts"
-import { faultLabel } from "../faults/names.ts"
 import type { ApplicationFailure } from "../types.ts"
 import {
   type FailedChaosRun,
@@ -127,7 +126,7 @@ async function shrinkPlan<Setup extends SearchSetup<Run>, Run extends FinishedRu
 }
 
 const describeSuspicion = ({ fired, violation }: FailedChaosRun<FinishedRun>): string =>
-  `after ${fired.map(({ kind }) => faultLabel(kind)).join(", ") || "no fault"}, ${violation.message}`
+  `after ${fired.map(({ kind }) => kind).join(", ") || "no fault"}, ${violation.message}`
 
 /** Says what the finished reruns have shown, and gives no advice that would rest on the others. */
 function describeInterruption<Setup, Run extends FinishedRun>(trial: Trial<Setup, Run>): Unconfirmed<Run> {

@@ -6,7 +6,7 @@ import type { ApplicationFailure, RunEvidence, RunLogLine, RunTimeline } from ".
 import type { NumberedTimelineEntry } from "./entries.ts"
 import type { FinishedRun } from "./finished-run.ts"
 
-/* Builds what a report shows of a run: its timeline, the excerpt of its log, and the numbered story of a failure. */
+/* Builds what a report shows of a run: its chart, the excerpt of its log, and the numbered timeline of a failure. */
 
 /**
  * What Kafka's or ZooKeeper's side must say about a run, so that its timeline and its log excerpt can be built. Times
@@ -112,7 +112,7 @@ function buildTimeline(run: RunDescription): RunTimeline {
 export const buildEvidence = (run: RunDescription): RunEvidence => ({
   logs: run.log.file,
   excerpt: selectExcerpt(run),
-  timeline: buildTimeline(run),
+  chart: buildTimeline(run),
 })
 
 export function buildFailure<Property extends string>(
@@ -120,16 +120,17 @@ export function buildFailure<Property extends string>(
   { property, message: says }: { readonly property: Property; readonly message: string },
   fix: string | undefined,
 ): ApplicationFailure<Property> {
-  // If the violation is an event, such as a crash, the story ends there.
+  // If the violation is an event, such as a crash, the timeline ends there.
   const end = run.entries.findLastIndex((one) => one.says === says)
   const lines = [...groupBy(run.entries.slice(1, end < 0 ? undefined : end), (one) => one.says)]
     .filter(([line]) => line !== says)
     .map(([line, { length }]) => (length > 1 ? `${line} (${length} times)` : line))
   return {
-    promise: property,
+    property,
     says,
-    story: [...shorten(lines, timelineLinesMax, [`… ${lines.length - timelineLinesMax} more events`]), says],
-    ...(fix && { cure: fix }),
+    cause: { kind: "within-guarantee" },
+    timeline: [...shorten(lines, timelineLinesMax, [`… ${lines.length - timelineLinesMax} more events`]), says],
+    ...(fix && { fix }),
     output: run.log.lines
       .filter(({ at }) => at <= run.endedAt)
       .slice(-30)

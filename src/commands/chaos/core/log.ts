@@ -3,7 +3,7 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { QuorateError } from "../../../support/errors.ts"
 import { describeFileError } from "../../../support/file.ts"
-import type { SecretMask } from "../options/secrets.ts"
+import type { SecretMask } from "../../../support/secrets/mask.ts"
 import type { RunLogLine } from "../types.ts"
 
 const linesKept = 20_000

@@ -1,9 +1,10 @@
 import { ensureJars } from "../../../real-servers/jars.ts"
 import type { ServerRelease } from "../../../real-servers/releases.ts"
 import { closeAllServers } from "../../../real-servers/server-processes.ts"
+import { decide } from "../../../report/decide.ts"
+import type { ReportedDoubt } from "../../../report/report.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import { formatCount } from "../../../support/text.ts"
-import { faultLabel } from "../faults/names.ts"
 import type { RealConfirmation, RealServers, RunEvidence } from "../types.ts"
 import type { FailedChaosRun, FaultPlanOf, FinishedRun, ReportOf, SearchSetup } from "./finished-run.ts"
 import { hasFailed, wasStopped } from "./finished-run.ts"
@@ -71,8 +72,11 @@ export const reportObstacle = <Run extends FinishedRun>(
   obstacle: string,
   { seed = 1 }: SearchSetup<Run>,
 ): ReportOf<Run> => ({
-  verdict: "undecided",
-  doubts: [obstacle],
+  ...decide<never, ReportedDoubt>({
+    faults: "search",
+    findings: [],
+    doubts: [{ kind: "realServers", says: obstacle }],
+  }),
   checks: {} as ReportOf<Run>["checks"],
   fired: {} as ReportOf<Run>["fired"],
   runs: 0,
@@ -97,7 +101,7 @@ function findDoubt<Run extends FinishedRun>(attempts: readonly Run[]): Pick<Real
   const run = attempts.find(({ undecided }) => undecided) ?? attempts.at(-1)
   if (run?.undecided) return { undecided: { run, message: `on real servers, ${run.undecided.message}` } }
   if (run === undefined || attempts.some(({ fired, plan }) => fired.length === plan.length)) return {}
-  const causes = run.skipped.map(({ fault, cause }) => `${faultLabel(fault.kind)} (${cause})`)
+  const causes = run.skipped.map(({ fault, cause }) => `${fault.kind} (${cause})`)
   return { undecided: { run, message: `on real servers, not all faults took effect: ${causes.join(", ")}` } }
 }
 
@@ -146,11 +150,11 @@ export async function tryOnRealServers<Setup extends SearchSetup<Run>, Run exten
 
 export function describeConfirmation(
   { log }: FinishedRun,
-  { timeline }: RunEvidence,
+  { chart }: RunEvidence,
   control: FinishedRun | undefined,
 ): RealConfirmation {
   const shown = new Set(log.requests.slice(-shownRequests.last))
-  for (const fault of timeline?.entries.filter(({ kind }) => kind === "fault") ?? []) {
+  for (const fault of chart?.entries.filter(({ kind }) => kind === "fault") ?? []) {
     const next = log.requests.findLastIndex(({ at }) => at < fault.at) + 1
     for (const request of log.requests.slice(
       Math.max(0, next - shownRequests.beforeFault),

@@ -5,7 +5,7 @@ import { QuorateError } from "../../../support/errors.ts"
 import { TimerClock } from "../../../wire/clock.ts"
 import type { PlaceholderValues, TemplateOptions } from "../options/placeholders.ts"
 import type { ChaosSetup } from "../options/resolved.ts"
-import { createSecretMask, findSecrets } from "../options/secrets.ts"
+import { createApplicationMask } from "../options/secrets.ts"
 import { describeExit, type LifecycleEventData } from "./events.ts"
 import type { FinishedRun, PlanRunRequest } from "./finished-run.ts"
 import { RunLog } from "./log.ts"
@@ -69,7 +69,7 @@ export async function withRunContext<Run extends FinishedRun>(
   const shouldStop = (): boolean => errors.length > 0 || setup.shouldStop?.() === true
   async function open(): Promise<Run> {
     const clock = new TimerClock(fail)
-    const log = new RunLog(join(logFolder, `run-${run}.log`), () => journal.now, createSecretMask(findSecrets(setup)))
+    const log = new RunLog(join(logFolder, `run-${run}.log`), () => journal.now, createApplicationMask(setup))
     defer(() => {
       log.close()
       clock.stop()

@@ -4,7 +4,7 @@ import { startOrphanGuard } from "../../../wire/orphan-guard.ts"
 import type { TemplateOptions } from "../options/placeholders.ts"
 import { findInheritedAddresses } from "../options/placeholders.ts"
 import type { UncheckedChaosOptions } from "../options/saved.ts"
-import { createSecretMask, findSecrets, maskError, maskReport } from "../options/secrets.ts"
+import { createApplicationMask, maskError, maskReport } from "../options/secrets.ts"
 import type { ProgressCallback } from "./finished-run.ts"
 
 /* Protects the user's machine and secrets during a check. */
@@ -41,7 +41,7 @@ export async function withSafeguards<Setup extends GuardedSetup, Report>(
 ): Promise<Report> {
   warnOfInheritedAddresses(setup, (message) => process.emitWarning(message, "QuorateWarning"))
   const { onFailure, onProgress } = setup
-  const mask = createSecretMask(findSecrets(setup))
+  const mask = createApplicationMask(setup)
   const descendants = new DescendantTracker()
   const guard = hasProcessTable ? startOrphanGuard("", descendants.marker) : undefined
   try {

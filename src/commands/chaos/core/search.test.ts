@@ -50,7 +50,13 @@ class ShortSearch extends FaultSearch<Setup, FinishedRun> {
       seconds: Number.POSITIVE_INFINITY,
       changes: { shrink: { isShrinking: true } },
       checkControl: () => undefined,
-      buildFailure: ({ violation }) => ({ promise: violation.property, says: "", story: [], output: [] }),
+      buildFailure: ({ violation }) => ({
+        property: violation.property,
+        says: "",
+        cause: { kind: "within-guarantee" },
+        timeline: [],
+        output: [],
+      }),
     }
   }
 }
@@ -78,8 +84,10 @@ function search(outcomes: Record<string, Violation>, onProgress?: Setup["onProgr
 
 test("a loss that shows while a stall is shrunk is reported first", async () => {
   expect(await search({ "kill,pause": stall, kill: loss })).toMatchObject({
-    failure: { promise: "at-least-once", plan: [{ kind: "kill" }] },
-    otherFailures: [{ promise: "catches-up", plan: both }],
+    violations: [
+      { property: "at-least-once", plan: [{ kind: "kill" }] },
+      { property: "catches-up", plan: both },
+    ],
   })
 })
 
@@ -88,8 +96,7 @@ test.each([
   ["a lesser harm", { "kill,pause": loss, kill: stall }],
 ])("%s is undecided, and its plan is kept", async (_, outcomes) => {
   expect(await search(outcomes)).toMatchObject({
-    failure: { plan: both },
-    otherFailures: [],
+    violations: [{ plan: both }],
     suspects: [{ plan: [{ kind: "kill" }] }],
   })
 })
@@ -165,8 +172,8 @@ test.each<[string, Interruption, string]>([
 ])("an interruption of %s leaves a failure undecided, and blames nothing", async (_, interruption, says) => {
   const { verdict, doubts, suspects } = await interrupt(interruption)
   expect({ verdict, suspects }).toMatchObject({ verdict: "undecided", suspects: [{ plan: both }] })
-  expect(doubts[0]).toContain(`interrupted ${says}`)
-  expect(doubts.join()).not.toMatch(/--parallel|--timeout|rare race|did not pass/)
+  expect(doubts[0]?.says).toContain(`interrupted ${says}`)
+  expect(doubts.map((one) => one.says).join()).not.toMatch(/--parallel|--timeout|rare race|did not pass/)
 })
 
 test("a loss stands after an interruption, and its report claims no rerun", async () => {

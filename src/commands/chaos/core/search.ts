@@ -1,6 +1,7 @@
+import { decide } from "../../../report/decide.ts"
+import type { ReportedDoubt } from "../../../report/report.ts"
 import { groupBy } from "../../../support/collections.ts"
 import { formatCount } from "../../../support/text.ts"
-import { faultLabel } from "../faults/names.ts"
 import { compareHarm, propertyTraits } from "../harm.ts"
 import type { UndecidedRunReason } from "../judge/verdict.ts"
 import type { ProfileEntry, RealServers, RunEvidence, SuspectPlan } from "../types.ts"
@@ -137,7 +138,7 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
   }
 
   async #confirmOnRealServers(backend: RealBackend<Setup, Run>, failure: FailureOf<Run>): Promise<void> {
-    const { plan, promise: property, says } = failure
+    const { plan, property, says } = failure
     const obstacle = backend.explainImpossible(this.calibration.setup, plan)
     const trial = obstacle === undefined ? await this.#tryOnRealServers(backend, failure) : undefined
     if (trial && trial.failures.length > 0) return
@@ -235,7 +236,7 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
    * is then followed up, the worst first.
    */
   async #examineWithOthers(found: FailedChaosRun<Run>): Promise<void> {
-    this.#examined = new Set(this.#failures.map(({ promise }) => promise))
+    this.#examined = new Set(this.#failures.map(({ property }) => property))
     await this.#examine(found)
     let others: readonly FailedChaosRun<Run>[] = []
     while (this.calibration.runs.every(hasPassed)) {
@@ -255,7 +256,7 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
     const { setup } = this.calibration
     const { property, message, mustRepeat } = seen.violation
     this.#examined.add(property)
-    if (setup.keepGoing || this.#failures.every(({ promise }) => compareHarm(property, promise) < 0)) {
+    if (setup.keepGoing || this.#failures.every((known) => compareHarm(property, known.property) < 0)) {
       const found = this.isConclusive(seen) ? seen : await repeatInFull(setup, this.#runner, seen)
       if (found) return this.#examine(found)
       // The stall did not repeat with the full waits, so the short waits of shrinking had caused it.
@@ -314,23 +315,23 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
   }
 
   /** The doubts that come from what the check has not tried, such as a requested fault that never took effect. */
-  #gaps(): readonly string[] {
+  #gaps(): readonly ReportedDoubt[] {
     const { setup } = this.calibration
     const { unfired, checks } = this.totals
-    if (setup.shouldStop?.()) return [interruptedDoubt]
+    if (setup.shouldStop?.()) return [{ kind: "stopped", says: interruptedDoubt }]
     if (this.#failures.length + this.#unconfirmed.length > 0 || !this.calibration.runs.every(hasPassed)) return []
     return [
       ...unfired
         .filter((kind) => setup.requested.includes(kind))
         .map(
           (kind) =>
-            `the fault ${faultLabel(kind)} could not be injected: ${this.#causeOf(kind)}${setup.plan ? "" : ". Or leave it out of --fault"}`,
+            `the fault ${kind} could not be injected: ${this.#causeOf(kind)}${setup.plan ? "" : ". Or leave it out of --fault"}`,
         ),
       ...(unfired.length === setup.kinds.length && setup.plan?.length !== 0 ? ["no fault was injected"] : []),
       ...setup.properties
         .filter((one) => checks.get(one) === 0 && this.isRequired(one))
         .map((one) => `no run could check ${one}`),
-    ]
+    ].map((says) => ({ kind: "unexercised", says }))
   }
 
   /** The plans of the undecided runs, each once. */
@@ -349,24 +350,36 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
     // A healthy run says nothing about an interrupted check.
     const first = setup.shouldStop?.() && hasPassed(runs[0]) ? undefined : runs[0]
     const [shown = first] = this.undecidedReasons.values()
-    const { logs, excerpt, timeline } = this.#unconfirmed[0]?.failure ?? (shown ? this.buildEvidence(shown) : {})
-    return { logs, excerpt, timeline }
+    const { logs, excerpt, chart } = this.#unconfirmed[0]?.failure ?? (shown ? this.buildEvidence(shown) : {})
+    return { logs, excerpt, chart }
   }
 
   #report(): ReportOf<Run> {
     const { setup, runs, notes } = this.calibration
     const { totals } = this
-    const [failure, ...otherFailures] = this.#failures.toSorted((one, other) => compareHarm(one.promise, other.promise))
+    const findings = this.#failures.toSorted((one, other) => compareHarm(one.property, other.property))
+    const [failure] = findings
     const doubts = [
-      ...new Set([...this.#unconfirmed.map(({ reason }) => reason), ...this.undecidedReasons.keys(), ...this.#gaps()]),
+      ...this.#unconfirmed.map(({ reason }) => ({ kind: "unconfirmed", says: reason })),
+      ...[...this.undecidedReasons].map(([says, { undecided }]) => ({ kind: undecided?.cause ?? "unconfirmed", says })),
+      ...this.#gaps(),
     ]
     const hasSearched = runs.every(hasPassed)
     const isComplete = hasSearched && !failure && this.#unconfirmed.length === 0 && !setup.shouldStop?.()
-    const verdictWithoutFailure = doubts.length > 0 ? "undecided" : "passed"
+    const report = decide({
+      faults: "search",
+      findings,
+      doubts: [...groupBy(doubts, ({ says }) => says).values()].map(([first]) => first),
+      notes: [
+        ...notes,
+        ...this.notes(isComplete),
+        ...(this.#isConfirmationInterrupted ? [interruptedNote] : []),
+        ...(failure?.plan.length && !setup.keepGoing && !setup.plan ? [furtherNote] : []),
+      ],
+    })
     return {
-      verdict: failure ? "violated" : verdictWithoutFailure,
-      ...(failure ? { failure, otherFailures, logs: failure.logs } : doubts.length > 0 && this.#undecidedEvidence()),
-      doubts,
+      ...report,
+      ...(failure ? { logs: failure.logs } : doubts.length > 0 && this.#undecidedEvidence()),
       ...(setup.shouldStop?.() && { isInterrupted: true }),
       ...(!failure && { optionalProperties: summarizeObservations(this.#observations) }),
       servers: this.#servers,
@@ -374,12 +387,6 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
       profile: this.describeProfile(),
       outOfTime: isComplete ? this.schedule.outOfTime : undefined,
       longestDelay: totals.longestDelay,
-      notes: [
-        ...notes,
-        ...this.notes(isComplete),
-        ...(this.#isConfirmationInterrupted ? [interruptedNote] : []),
-        ...(failure?.plan.length && !setup.keepGoing && !setup.plan ? [furtherNote] : []),
-      ],
       checks: toRecord(totals.checks),
       fired: toRecord(totals.fired),
       unfired: toRecord(

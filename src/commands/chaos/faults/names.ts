@@ -1,18 +1,4 @@
-import type { FaultKind, FaultName } from "../types.ts"
-
-/* The names of faults and triggers. Two faults have an older id in JSON than the name that users read. */
-
-const labels = [
-  ["lose-answer", "lose-response"],
-  ["delay-answer", "delay-response"],
-] as const
-
-/** The name of a fault in help and text reports. Both this name and the fault's id are valid input. */
-export const faultLabel = <Name extends string>(name: Name) => labels.find(([id]) => id === name)?.[1] ?? name
-
-/** The id of a fault, as in JSON and saved files. */
-export const faultId = (name: FaultName): FaultKind =>
-  (labels.find(([, label]) => label === name)?.[0] ?? name) as FaultKind
+/* The names of fault families and triggers. */
 
 /**
  * Random plans mostly stay within a family. `clean` faults must cause no duplicates, and `on request` ones are off by

@@ -34,7 +34,7 @@ export const requestFaults = {
     moment: "received",
     prepare: lose("the connection closes before the broker gets it"),
   },
-  "lose-answer": {
+  "lose-response": {
     description: "a response is lost, and its connection closes",
     family: "cluster",
     weight: 3,
@@ -51,7 +51,7 @@ export const requestFaults = {
     takesSeconds: true,
     prepare: delay("request"),
   },
-  "delay-answer": {
+  "delay-response": {
     description: "a response is delayed",
     family: "cluster",
     weight: 2,

@@ -1,12 +1,11 @@
 import { formatSuggestion } from "../../../support/nearest.ts"
 import { OptionError } from "../../../support/option-error.ts"
 import type { ChaosOptions } from "../options/types.ts"
-import type { FaultKind, FaultName } from "../types.ts"
+import type { FaultKind } from "../types.ts"
 import { clusterFaults } from "./cluster.ts"
 import type { KafkaFault } from "./definition.ts"
 import { dependencyFaults } from "./dependencies.ts"
 import { instanceFaults } from "./instances.ts"
-import { faultId, faultLabel } from "./names.ts"
 import { recordFaults } from "./records.ts"
 import { requestFaults } from "./requests.ts"
 
@@ -29,13 +28,9 @@ export function findUnmetPrecondition(kind: FaultKind, requests: readonly string
   return isMet ? undefined : needs?.otherwise
 }
 
-function parseFault(name: FaultName): FaultKind {
-  const kind = faultId(name)
+function parseFault(kind: FaultKind): FaultKind {
   if (Object.hasOwn(kafkaFaults, kind)) return kind
-  throw new OptionError(
-    "faults",
-    `expected a known fault, found ${name}${formatSuggestion(name, faultNames.map(faultLabel))}`,
-  )
+  throw new OptionError("faults", `expected a known fault, found ${kind}${formatSuggestion(kind, faultNames)}`)
 }
 
 export const resolveFaultKinds = (faults: ChaosOptions["faults"] = ["default"]): readonly FaultKind[] => [

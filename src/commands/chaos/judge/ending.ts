@@ -1,6 +1,6 @@
 import { timeoutSecondsMax } from "../core/injector.ts"
 import { secondsSince, usableSeconds } from "../core/overload.ts"
-import { autoCommitSeconds } from "./commits.ts"
+import { autoCommitSeconds, listOverdue } from "./commits.ts"
 import { findCrashes, findRunningInstances, type RunEndReason } from "./events.ts"
 import { isOvertaken } from "./ledger.ts"
 import { completeSinks, computeRunState, type KafkaRunState } from "./run-state.ts"
@@ -53,12 +53,14 @@ function decideEndWithoutFaults(run: KafkaRunState, quietSeconds: number): RunEn
   const complete = completeSinks(run)
   const isBaseline = spec.expect === "baseline"
   const needsAll = isBaseline || spec.results !== undefined || spec.processed !== undefined
-  const isComplete = needsAll
-    ? regularSinks(spec).every((sink) => complete.includes(sink))
-    : mainSinks(spec).every((sink) => matches.has(sink))
+  const { drained } = computeWaits({ ...spec, waits: "briefly" })
+  // A further output may lag behind the first, and is required later only if it gets every input now.
+  const hasWaited = spec.expect !== undefined || regularSinks(spec).length === 1 || quietSeconds > drained
+  const isComplete =
+    regularSinks(spec).every((sink) => complete.includes(sink)) ||
+    (!needsAll && hasWaited && mainSinks(spec).every((sink) => matches.has(sink)))
   const isPassed = inputs.every(run.isPassed)
   if (missing.length === 0 && isComplete && (!isBaseline || (isPassed && quietSeconds > 1))) return "caught-up"
-  const { drained } = computeWaits({ ...spec, waits: "briefly" })
   const uncalibratedWait = spec.waits === "briefly" ? drained : lateOutputWait(spec.timeout)
   const wait = spec.profile
     ? Math.min(drained, gapMarginSeconds + gapFactor * spec.profile.longestGap)
@@ -102,11 +104,7 @@ function decideConsumerEnd(run: KafkaRunState, quietSeconds: number): RunEndReas
   const { events, spec, inputs, missing, exempt, isPassed } = run
   const isBaseline = spec.expect === "baseline"
   const isDone = isBaseline ? run.difference === undefined : missing.length === 0
-  if (
-    isDone &&
-    spec.properties.includes("commits-catch-up") &&
-    !inputs.every((input) => run.isCommitted(input) || exempt.has(input.id))
-  )
+  if (isDone && spec.properties.includes("commits-catch-up") && listOverdue(run, Number.POSITIVE_INFINITY).length > 0)
     return undefined
   if (events.fault.length === 0 && !(isBaseline ? spec.profile?.baseline : spec.profile))
     return decideEndWithoutFaults(run, quietSeconds)

@@ -87,7 +87,7 @@ export interface KafkaEventData extends LifecycleEventData, FaultEventData<Plann
    */
   use: { how: "trigger" | "reads" | "writes" | "commits" | "lacks" | "calls"; name: string }
   /** The first write to a topic with these settings. `acks` is -1 for all. */
-  producer: { topic: string; acks: number; isIdempotent: boolean }
+  producer: { topic: string; acks: number; isIdempotent: boolean; isTransactional: boolean }
   fetch: Offsets
   /** A request for the latest offset, which is `to`. */
   latest: Offsets

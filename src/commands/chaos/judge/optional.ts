@@ -7,7 +7,7 @@ import { propertyChecks } from "./properties.ts"
 import type { KafkaRunState } from "./run-state.ts"
 
 /*
- * Judges a run that has passed by the properties that the user has not enabled, so that a pass can say what it saw.
+ * Judges a run that has passed by the properties that are not enabled, so that a pass can say what it saw.
  * `violated` and `expected` mean that the property's own check fails on these very events. Nothing here changes a
  * verdict.
  */
@@ -68,7 +68,7 @@ const observeCommits: Observer = (run, property) => {
   const [wait] = events.commitWait
   const uncommitted = listUncommitted(run, (wait ?? events.end[0])?.number ?? 0)
   if (uncommitted.length === 0) return []
-  if (wait === undefined)
+  if (wait === undefined || events.fault.length === 0)
     return [{ property, outcome: "unjudged", says: "they ended before all inputs were committed", after: [] }]
   const rejected = listRejectedCommits(events)
   const lag = `${formatCount(uncommitted.length, "input")} stayed uncommitted for ${formatSeconds(wait.seconds)} after all were processed`

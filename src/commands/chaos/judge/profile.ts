@@ -1,3 +1,4 @@
+import type { ApplicationProperty } from "../types.ts"
 import type { MatchedOutput } from "./events.ts"
 
 /* What calibration learns about an application, and later runs are judged by. */
@@ -27,6 +28,15 @@ export interface SinkBaseline {
 }
 
 export type OutputBaseline = readonly SinkBaseline[]
+
+/** The properties that are enabled by evidence alone. They demand no more than that evidence supports. */
+export interface InferredChecks {
+  readonly properties: readonly ApplicationProperty[]
+  /** For `exactly-once`: the topics that it covers, each with the number of outputs that an input has there. */
+  readonly copies: ReadonlyMap<string, number>
+  /** For `commits-catch-up`: how many inputs may stay uncommitted. */
+  readonly commitSlack: number
+}
 
 /** What the runs without faults have shown. */
 export interface ApplicationProfile {

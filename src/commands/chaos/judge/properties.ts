@@ -1,7 +1,7 @@
 import { formatCount, formatList } from "../../../support/text.ts"
 import { describeExit, isFatalExit } from "../core/events.ts"
 import type { ApplicationProperty } from "../types.ts"
-import { listUncommitted } from "./commits.ts"
+import { listOverdue } from "./commits.ts"
 import { formatContent } from "./differences.ts"
 import { awaitsReader, crashesMax } from "./ending.ts"
 import { findCrashes, isTopic, type RunEndReason, sinks } from "./events.ts"
@@ -153,7 +153,7 @@ function checkCatchesUp(run: KafkaRunState): RecordCheckResult {
 function checkCommitsCatchUp(run: KafkaRunState): RecordCheckResult {
   const { events, inputs } = run
   // A commit during the final shutdown comes too late.
-  const [open] = listUncommitted(run, events.end[0]?.number ?? 0)
+  const [open] = listOverdue(run, events.end[0]?.number ?? 0)
   return [
     inputs.filter(({ place }) => place).length,
     explainStall(run) && open

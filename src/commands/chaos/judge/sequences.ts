@@ -3,9 +3,9 @@ import { kafkaFaults } from "../faults/table.ts"
 import { inputField, signatureOf } from "./baseline.ts"
 import { formatContent } from "./differences.ts"
 import type { MatchedOutput } from "./events.ts"
-import { findCrashes, type KafkaRunEvent, type KafkaRunEvents, sinks } from "./events.ts"
+import { findCrashes, type KafkaRunEvent, type KafkaRunEvents, listUsed, sinks } from "./events.ts"
 import type { KafkaRunState } from "./run-state.ts"
-import { isEvidence } from "./specification.ts"
+import { inferenceOf, isEvidence } from "./specification.ts"
 
 /* The properties about the order and the number of outputs. */
 
@@ -34,7 +34,10 @@ function reportCounts({ report }: KafkaRunEvents): (what: KafkaRunEvent<"report"
  * Within one output partition or other sink, records with the same key must first appear in the order in which they
  * were sent. A record that the application made itself counts only if it was sent once, and acknowledged.
  */
-export function checkOrder({ events, inputs, stored }: KafkaRunState): RecordCheckResult {
+export function checkOrder({ events, spec, inputs, stored }: KafkaRunState): RecordCheckResult {
+  // An application that retries through a topic gives up the order on purpose.
+  const isRequeued = listUsed(events, "writes").some((topic) => listUsed(events, "reads").includes(topic))
+  if (isRequeued && inferenceOf(spec, "order")) return [0]
   const count = reportCounts(events)
   const byId = new Map(inputs.map((input) => [input.id, input]))
   const ranks = new Map([...new Set([...inputs, ...events.report].map(({ id }) => id))].map((id, rank) => [id, rank]))
@@ -103,7 +106,11 @@ function groupEqualOutputs({ events, spec, inputs, stored }: KafkaRunState): rea
 const nameOf = ({ id, same }: EqualOutputs): string => id ?? `the output with ${formatContent(same[0].output)}`
 
 export function checkExactlyOnce(run: KafkaRunState): RecordCheckResult {
-  const all = groupEqualOutputs(run)
+  const copies = inferenceOf(run.spec, "exactly-once")?.copies
+  const all = groupEqualOutputs(run).flatMap((one) => {
+    const times = copies ? copies.get(one.same[0].output.sink) : 1
+    return times === undefined ? [] : { ...one, allowed: times * one.allowed }
+  })
   const many = all.find(({ same, allowed }) => same.length > allowed)
   const sink = many?.same[0].output.sink
   return [

@@ -1,15 +1,17 @@
 import type { ChaosSetup } from "../options/resolved.ts"
+import type { ApplicationProperty } from "../types.ts"
 import { sinks } from "./events.ts"
-import type { ApplicationProfile } from "./profile.ts"
+import type { ApplicationProfile, InferredChecks } from "./profile.ts"
 
 /* Derives from the options which sinks are checked, and which of them each input must reach. */
 
 /** What a run is judged by. */
 export interface RunSpecification
   extends Pick<ChaosSetup, "input" | "output" | "deadLetter" | "results" | "processed" | "load" | "records" | "proxy">,
-    Pick<ChaosSetup, "expect" | "properties" | "idField" | "ignore" | "allowOvercount">,
+    Pick<ChaosSetup, "expect" | "properties" | "skipProperties" | "idField" | "ignore" | "allowOvercount">,
     Pick<ChaosSetup, "timeout" | "startTimeout" | "lossTimeout" | "deliveryTimeout" | "slow" | "ready"> {
   readonly profile?: ApplicationProfile | undefined
+  readonly inferred?: InferredChecks | undefined
   /**
    * `briefly` is for reruns of a known failure, which need not wait as long as the run that found it. `long` is for the
    * second attempt at an undecided run.
@@ -18,6 +20,12 @@ export interface RunSpecification
   /** A run that examines a stall must not end it with a restart. */
   readonly skipsProbe?: boolean | undefined
 }
+
+/** The limits of a property that only evidence has enabled. One that the user has named has none. */
+export const inferenceOf = (
+  { inferred }: RunSpecification,
+  property: ApplicationProperty,
+): InferredChecks | undefined => (inferred?.properties.includes(property) ? inferred : undefined)
 
 /** The sinks that the user has named, without `deadLetter`. */
 export const namedSinks = ({ output, results, processed }: RunSpecification): readonly string[] => [
@@ -52,11 +60,17 @@ export function mainSinks(spec: RunSpecification): readonly string[] {
   return regular.filter((sink) => spec.expect === "each-output" || sink === first || !topics.includes(sink))
 }
 
+/**
+ * Whether `any-output` lets one output do. It does not for a dual write. And inputs of several topics can share a key,
+ * so the output of one could hide the loss of another.
+ */
+export const acceptsAnyOutput = ({ results, processed, input }: RunSpecification): boolean =>
+  results === undefined && processed === undefined && input.length <= 1
+
 /** The sinks that each input must reach. If there are none, any sink will do. */
 export function requiredSinks(spec: RunSpecification): readonly string[] {
   if (spec.expect === "each-output") return regularSinks(spec)
-  // Inputs of several topics can share a key, so the output of one could hide the loss of another.
-  const needsAll = spec.results !== undefined || spec.processed !== undefined || spec.input.length > 1
+  const needsAll = !acceptsAnyOutput(spec) || (spec.expect === undefined && regularSinks(spec).length > 1)
   return needsAll ? (spec.profile?.complete.filter((sink) => sink !== sinks.log) ?? []) : []
 }
 

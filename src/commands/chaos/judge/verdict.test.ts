@@ -83,7 +83,18 @@ describe("loss", () => {
       [whole, uses("commits", "out"), outputs("a", "audit"), ended("stalled")],
       "has not caught up with out",
     ],
-    ["in one of two outputs", specOf(twoOutputs, inBoth), [withoutB, outputs("b", "audit")], "passed"],
+    [
+      "in one of two outputs",
+      specOf(twoOutputs, inBoth),
+      [withoutB, outputs("b", "audit")],
+      "at-least-once: a is in out",
+    ],
+    [
+      "the same with any-output",
+      specOf({ ...twoOutputs, expect: "any-output" }, inBoth),
+      [withoutB, outputs("b", "audit")],
+      "passed",
+    ],
     [
       "the same with each-output",
       specOf({ ...twoOutputs, expect: "each-output" }),

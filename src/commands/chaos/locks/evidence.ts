@@ -131,7 +131,7 @@ export const buildLockEvidence = (result: LockRun): RunEvidence => buildEvidence
 
 /** The last error that an instance has printed, for a note. The log has masked its secrets. */
 export function findLastErrorLine(result: LockRun, instance: string): string | undefined {
-  const found = buildLockEvidence(result).timeline?.log.findLast((one) => one.source === instance && one.isRelevant)
+  const found = buildLockEvidence(result).chart?.log.findLast((one) => one.source === instance && one.isRelevant)
   return found && escapeControlCharacters(truncateLine(found.line.trim().replaceAll("\t", " "), 300))
 }
 

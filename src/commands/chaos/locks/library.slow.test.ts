@@ -41,8 +41,8 @@ test.concurrent.for([
   ["never steps down", "one-leader"],
   ["keeps its node", "leads-again"],
   ["has one token", "tokens-increase"],
-] as const)("a leader that %s violates %s after one fault", async ([bug, promise], { expect }) => {
-  expect((await testLocks(election(bug), { ...options, timeout: 5 })).failure).toMatchObject({ promise, plan: [{}] })
+] as const)("a leader that %s violates %s after one fault", async ([bug, property], { expect }) => {
+  expect((await testLocks(election(bug), { ...options, timeout: 5 })).failure).toMatchObject({ property, plan: [{}] })
 })
 
 test.concurrent("a correct leader passes, and each property is checked", async ({ expect }) => {

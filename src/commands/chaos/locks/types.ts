@@ -1,6 +1,6 @@
 import type { EnsembleOptions } from "../../../serve/index.ts"
 import type { ChaosOptions } from "../options/types.ts"
-import type { ApplicationContext, ApplicationFailure, FaultReport } from "../types.ts"
+import type { ApplicationContext, ApplicationFailure, FaultReport, ShrunkFailure, WorstFailure } from "../types.ts"
 import type { lockProperties } from "./catalogue.ts"
 
 /** A fault type on ZooKeeper. `quorate help chaos` describes each. */
@@ -108,4 +108,4 @@ export interface LockOptions extends Pick<ChaosOptions, SharedOption>, Pick<Ense
 }
 
 /** The result of `testLocks`. */
-export type LockReport = FaultReport<LockProperty, LockFault>
+export type LockReport = FaultReport<LockProperty, LockFault> & WorstFailure<ShrunkFailure<LockProperty, LockFault>>

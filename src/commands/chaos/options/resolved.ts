@@ -2,7 +2,7 @@ import type { Application, ApplicationProperty, FaultKind, FaultPlan, RealServer
 import type { ChaosOptions } from "./types.ts"
 
 /** The options with their defaults. */
-export interface ChaosSetup extends Omit<ChaosOptions, "promises" | "patience" | "proxy"> {
+export interface ChaosSetup extends Omit<ChaosOptions, "cluster" | "proxy"> {
   /** Each word of a command must pass through `fillPlaceholders`. */
   readonly application: Application
   readonly plan: FaultPlan | undefined
@@ -10,13 +10,13 @@ export interface ChaosSetup extends Omit<ChaosOptions, "promises" | "patience" |
   readonly output: readonly string[]
   readonly deadLetter: readonly string[]
   readonly ignore: readonly string[]
-  readonly expect: NonNullable<ChaosOptions["expect"]>
   readonly restart: NonNullable<ChaosOptions["restart"]>
   readonly env: Readonly<Record<string, string>>
   readonly ready: RegExp | undefined
   readonly deliveryTimeout: number
   readonly processed: RegExp | undefined
   readonly proxy: readonly { readonly listenPort: number | undefined; readonly host: string; readonly port: number }[]
+  /** The enabled properties. Calibration adds those for which it finds evidence. */
   readonly properties: readonly ApplicationProperty[]
   /** Set for a run on real servers. */
   readonly realServers?: RealServers | undefined

@@ -1,5 +1,9 @@
 import * as z from "zod"
+import { failureMigrations } from "../../../formats/migrations/chaos.ts"
+import { formatName } from "../../../formats/stored/formats.ts"
+import { openStored } from "../../../formats/stored/open.ts"
 import { readText } from "../../../support/file.ts"
+import { findSecretsInValue } from "../../../support/secrets/find.ts"
 import { checkDocument, partAt } from "../../../support/validate.ts"
 import { parseText } from "../../../support/yaml/document.ts"
 import type { FailureOf } from "../core/finished-run.ts"
@@ -11,11 +15,9 @@ import type { RecordData } from "./records/record.ts"
 import { dataOptions, recordsSchema } from "./schema.ts"
 import type { ChaosOptions } from "./types.ts"
 
-/*
- * Writes and reads the file of a saved failure, for `--replay`. The format is released, so its field names must stay.
- */
+/* Writes and reads the file of a saved failure, for `--replay`. */
 
-const format = "quorate-chaos/1"
+const format = formatName("chaos")
 
 /** A saved failure holds only the names of these, so that a file never starts a program or reveals a password. */
 export const unsavedOptions = ["env", "beforeRun", "load", "results", "proxy", "servicePort"] as const
@@ -41,35 +43,43 @@ export type UncheckedChaosOptions = Omit<ChaosOptions & Omit<LockOptions, "onFai
 /** The options that a failure was found with, and the names of those that a replay must be given again. */
 type SavedFailure = UncheckedChaosOptions & { readonly needs?: z.output<typeof needed> }
 
-/** In a file for Kafka, `properties` is called `promises`, and `timeout` is called `patience`. */
+/** A replay gets the other settings from its command or its config file. */
+const hasNoSecret = ([name, value]: readonly [string, unknown]): boolean =>
+  findSecretsInValue(name, String(value)).length === 0
+
 export function serializeFailure(
   options: UncheckedChaosOptions,
-  failure: Pick<FailureOf, "plan" | "story">,
+  failure: Pick<FailureOf, "plan" | "timeline">,
   profile?: readonly ProfileEntry[],
 ): string {
   const contents: z.ZodObject = options.zookeeper ? locksSchema : kafkaSchema
   const needs = unsavedOptions.filter((name) => options[name] !== undefined)
   const addresses = [options.proxy ?? []].flat().map((proxy) => proxy.replace(/^\d+:/, ""))
-  const story = failure.story.map((line) => addresses.reduce((text, one) => text.replaceAll(one, "HOST:PORT"), line))
+  const timeline = failure.timeline.map((line) =>
+    addresses.reduce((text, one) => text.replaceAll(one, "HOST:PORT"), line),
+  )
   const all = {
-    promises: options.properties,
-    patience: options.timeout,
     ...options,
+    set: options.set && Object.fromEntries(Object.entries(options.set).filter(hasNoSecret)),
     plan: failure.plan,
     ...(needs.length > 0 && { needs }),
   }
-  return `${JSON.stringify({ format, story, ...contents.strip().encode(all), profile }, null, 2)}\n`
+  return `${JSON.stringify({ format, timeline, ...contents.strip().encode(all), profile }, null, 2)}\n`
 }
 
 export function readSaved(file: string): SavedFailure {
-  const document = parseText(readText(file, 4 * fileBytesMax), file)
-  checkDocument(document, z.object({ format: z.literal(format) }))
-  const header = { format: z.string(), story: z.array(z.string()).optional(), profile: z.array(z.unknown()).optional() }
+  const written = parseText(readText(file, 4 * fileBytesMax), file)
+  checkDocument(written, z.object({ format: z.string() }))
+  const document = openStored(written, "chaos", failureMigrations)
+  const header = {
+    format: z.string(),
+    timeline: z.array(z.string()).optional(),
+    profile: z.array(z.unknown()).optional(),
+  }
   if (partAt(document.data, ["zookeeper"]) !== undefined) {
     checkDocument(document, locksSchema.extend(header))
     return locksSchema.strip().parse(document.data)
   }
   checkDocument(document, kafkaSchema.extend(header))
-  const { promises: properties, patience: timeout, ...options } = kafkaSchema.strip().parse(document.data)
-  return { ...options, properties, timeout }
+  return kafkaSchema.strip().parse(document.data)
 }

@@ -2,7 +2,7 @@ import { isRegExp, isUint8Array } from "node:util/types"
 import * as z from "zod"
 import { apis } from "../../../wire/kafka/messages.ts"
 import { propertyNames } from "../catalogue.ts"
-import { dependencyTrigger, faultId, faultLabel } from "../faults/names.ts"
+import { dependencyTrigger } from "../faults/names.ts"
 import { faultNames, kafkaFaults } from "../faults/table.ts"
 
 /* The schemas that check the options for Kafka, from the library and from a saved failure. */
@@ -15,7 +15,6 @@ export const restartPolicies = ["on-failure", "always", "never"] as const
 const name = z.string().min(1)
 const seconds = z.number().positive().max(86_400)
 const names = z.union([name, z.array(name)])
-const faultSpellings = [...new Set([...faultNames.map(faultLabel), ...faultNames])]
 const callback = z.custom((given) => typeof given === "function", "a function")
 
 /** Input records, whose keys, values and headers are `data`. Files and the library represent bytes differently. */
@@ -35,7 +34,7 @@ export const recordsSchema = <Data extends z.ZodType>(data: Data) =>
 
 const plannedFault = z
   .strictObject({
-    kind: z.enum(faultSpellings),
+    kind: z.enum(faultNames),
     at: z.enum([
       "record",
       ...Array.from({ length: proxiesMax }, (_, index) => dependencyTrigger(index)),
@@ -47,7 +46,7 @@ const plannedFault = z
     quickRestart: z.boolean().optional(),
   })
   .refine(
-    (fault) => !fault.seconds || kafkaFaults[faultId(fault.kind)].takesSeconds,
+    (fault) => !fault.seconds || kafkaFaults[fault.kind].takesSeconds,
     "expected seconds only with a delay or an outage",
   )
   .refine(
@@ -73,16 +72,17 @@ export const dataOptions = z
     allowOvercount: z.boolean(),
     processed: name,
     restart: z.enum(restartPolicies),
-    promises: z.array(z.enum(propertyNames)),
+    properties: z.array(z.enum(propertyNames)),
+    skipProperties: z.array(z.enum(propertyNames)),
     plan: z.array(plannedFault).max(100),
     slow: seconds,
     outage: seconds,
-    patience: seconds,
+    timeout: seconds,
     lossTimeout: seconds,
     deliveryTimeout: seconds,
     ready: name,
     // In a replay, `expire-transaction` still keeps transactions from expiring early.
-    skipFaults: z.array(z.enum(faultSpellings)),
+    skipFaults: z.array(z.enum(faultNames)),
     startTimeout: seconds,
   })
   .partial()
@@ -96,18 +96,17 @@ export const optionsSchema = dataOptions
     processed: z.union([name, z.custom(isRegExp)]),
     ready: z.union([name, z.custom(isRegExp)]),
     env: z.record(z.string().regex(/^[^\s=]+$/, "a variable name"), z.string()),
+    cluster: z.union([name, z.array(name).min(1)]),
     beforeRun: name,
     load: name,
     results: name,
     proxy: z.union([name, z.array(name).max(proxiesMax)]),
     port: z.int(),
     servicePort: z.int().min(1).max(65_535),
-    faults: z.array(z.enum(["default", ...faultSpellings])).min(1),
+    faults: z.array(z.enum(["default", ...faultNames])).min(1),
     real: z.boolean(),
     release: name,
     keepGoing: z.boolean(),
-    properties: dataOptions.shape.promises,
-    timeout: seconds,
     runs: z.int().min(1),
     budget: seconds,
     seed: z.int(),

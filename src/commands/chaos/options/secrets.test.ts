@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
-import { createSecretMask, findSecrets, maskReport } from "./secrets.ts"
+import { createApplicationMask, maskReport } from "./secrets.ts"
 
-const maskFor = (options: object) => createSecretMask(findSecrets({ application: [], env: {}, ...options }))
+const maskFor = (options: object) => createApplicationMask({ application: [], env: {}, ...options })
 
 test.each([
   { env: { PGPASSWORD: "made+up" } },
@@ -27,7 +27,7 @@ test("other values stay, and a short secret is masked only as a value", () => {
 
 test("a secret that equals a verdict or a fault changes only texts", () => {
   const report = { verdict: "violated", failure: { plan: [{ kind: "kill" }], story: ["kill"] } }
-  expect(maskReport(report, createSecretMask(["violated", "kill"]))).toEqual({
+  expect(maskReport(report, maskFor({ env: { TOKEN: "violated", PASSWORD: "kill" } }))).toEqual({
     ...report,
     failure: { ...report.failure, story: ["***"] },
   })

@@ -1,45 +1,16 @@
-import querystring from "node:querystring"
 import { QuorateError } from "../../../support/errors.ts"
-import { isMap } from "../../../support/text.ts"
-import type { TemplateOptions } from "./placeholders.ts"
-import { listCommandWords, listTemplates } from "./placeholders.ts"
+import { findSecretsInData, findSecretsInWords } from "../../../support/secrets/find.ts"
+import { createForeignMask, maskSecrets } from "../../../support/secrets/known.ts"
+import { maskData, type SecretMask } from "../../../support/secrets/mask.ts"
+import { listCommandWords, type TemplateOptions } from "./placeholders.ts"
 
-/* Finds the passwords and tokens in the options, and masks them in logs, reports and errors. */
+/* Masks the passwords and tokens that an application gets, in its logs and in the reports and errors that quote them. */
 
-/** Replaces the secrets in a text with `***`. */
-export type SecretMask = (text: string) => string
-
-/** Only the end of a name counts, because TOKEN_URL and PASSWORD_FILE hold no secret. */
-const secretName =
-  "(?:password|passwd|passphrase|pwd|(?<![a-z])pass|secret|token|credentials?|[_.-]auth|user[_.-]?info|(?:api|access|account|secret|private|signing|encryption|license)[_.-]?key)"
-const secretVariable = new RegExp(`${secretName}$`, "i")
-const quotedValue = String.raw`\\?"([^"\n]+?)\\?"|'([^'\n]+)'`
-/** Each group captures a secret. */
-const secretPatterns: readonly RegExp[] = [
-  new RegExp(String.raw`${secretName}\\?["']? *[=:] *(?:${quotedValue}|([^\s"';&]*[^\s"';&,]))`, "gi"),
-  new RegExp(String.raw`(?<!\S)-(?!-no-)[\w.-]*${secretName} +(?:${quotedValue}|([^\s"';-][^\s"';]*))`, "gi"),
-  /:\/\/[^\s:/@]*:(?!\d+\/)([^\s"']+)@/g,
-  /https?:\/\/([^\s:/@]+)@/g,
-  /:([^\s:]+)@(?:tcp|unix)\(/g,
-  /\b(?:Bearer|Basic) +([\w.~+/=-]+)/g,
-  /\bcurl\b.*? (?:-u|--user)[ =]?["']?[^\s:]*:([^\s"']+)/g,
-  new RegExp(
-    String.raw`\b(?:(?:mysql|mariadb).*? -p|redis-cli.*? -a +|mongo.*? -p +)(?:${quotedValue}|([^\s"';]+))`,
-    "g",
-  ),
-]
-/** Switches, small numbers, shell variables and placeholders. */
-const notSecret = /^(true|false|yes|no|on|off|none|null|\d{0,3}|\$[A-Z_]+|\$?\{[\w-]+\})$/i
-/** A shorter secret occurs in other text by chance, so it is masked only after `=` or `:`. */
-const distinctLength = 4
-
-/**
- * The fields of a report that quote the application. Verdicts, property names, plans and paths must stay as they are.
- */
-const textFields = [
+/** The fields of a report that quote the application. In the others, a password such as `orders` is a topic's name. */
+const quotingFields = new Set([
   "says",
+  "timeline",
   "story",
-  "cure",
   "output",
   "excerpt",
   "line",
@@ -49,69 +20,20 @@ const textFields = [
   "notes",
   "value",
   "clients",
-]
+])
 
-export const findSecretsInText = (text: string): readonly string[] =>
-  secretPatterns.flatMap((pattern) => [...text.matchAll(pattern)].flatMap((match) => match.slice(1).filter(Boolean)))
-
-/** The passwords and tokens in the options of a check. */
-export function findSecrets(setup: TemplateOptions & { readonly set?: object | undefined }): readonly string[] {
-  const words = listCommandWords(setup)
-  // An argument is a whole value, even if it has spaces or quotes.
-  const flags = words.map((word, at) => {
-    const [, name = "", value = words[at + 1] ?? ""] = /^(-(?!-no-)[\w.-]+)(?:=(.*))?$/s.exec(word) ?? []
-    return [name, value.startsWith("--") ? "" : value] as const
-  })
-  const named = [...Object.entries({ ...setup.set, ...setup.env }), ...flags]
-  return [
-    ...named.filter(([name]) => secretVariable.test(name)).map(([, value]) => `${value}`),
-    ...[...listTemplates(setup), ...Object.values(setup.set ?? {}).map(String)].flatMap(findSecretsInText),
-  ]
-}
-
-/** A program may print a secret as JSON, or as a part of a URL. */
-const listSpellings = (secret: string): readonly string[] => [
-  secret,
-  JSON.stringify(secret).slice(1, -1),
-  querystring.escape(secret),
-  querystring.unescape(secret),
-]
-
-export function createSecretMask(secrets: readonly string[]): SecretMask {
-  const spellings = secrets
-    .flatMap((secret) => secret.split("\n"))
-    .map((line) => line.trim())
-    .filter((line) => !notSecret.test(line))
-    .flatMap(listSpellings)
-    .sort((one, other) => other.length - one.length)
-  if (spellings.length === 0) return (text) => text
-  const sources = [...new Set(spellings)].map((secret) => {
-    const literal = secret.replaceAll(/[$()*+.?[\\\]^{|}]/g, "\\$&")
-    return secret.length >= distinctLength ? literal : String.raw`(?<=[=:]["']?)${literal}(?!\w)`
-  })
-  const pattern = new RegExp(sources.join("|"), "g")
-  return (text) => spellings.reduce(maskTruncated, text.replaceAll(pattern, "***"))
-}
-
-/** A shortened quotation may end within a secret. */
-function maskTruncated(text: string, secret: string): string {
-  if (!text.includes("…")) return text
-  let masked = text
-  for (let length = secret.length - 1; length >= distinctLength; length -= 1)
-    masked = masked.replaceAll(`${secret.slice(0, length)}…`, "***…")
-  return masked
+/** The mask for all that an application with these options prints. It also knows the variables that it inherits. */
+export function createApplicationMask(setup: TemplateOptions & { readonly set?: object | undefined }): SecretMask {
+  const { set, env, beforeRun, load, results } = setup
+  return createForeignMask([
+    ...findSecretsInWords(listCommandWords(setup)).flat(),
+    ...findSecretsInData({ set, env, beforeRun, load, results }),
+  ])
 }
 
 /** Copies a report or a failure, with its texts masked. */
-export function maskReport<Report>(report: Report, mask: SecretMask): Report {
-  function copy(value: unknown, field: string): unknown {
-    if (typeof value === "string") return textFields.includes(field) ? mask(value) : value
-    if (Array.isArray(value)) return value.map((item) => copy(item, field))
-    if (!isMap(value)) return value
-    return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, copy(item, name)]))
-  }
-  return copy(report, "") as Report
-}
+export const maskReport = <Report>(report: Report, mask: SecretMask): Report =>
+  maskData(report, (text, field) => (quotingFields.has(field) ? mask(text) : maskSecrets(text)))
 
 export function maskError(error: unknown, mask: SecretMask): unknown {
   if (!(error instanceof QuorateError)) return error

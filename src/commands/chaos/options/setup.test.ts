@@ -15,7 +15,7 @@ test("options are normalized", () => {
     { host: "::1", port: 5432 },
     { listenPort: 8081, host: "localhost", port: 8080 },
   ])
-  expect(defaultFaults.filter((kind) => !setup.kinds.includes(kind))).toEqual(["lose-answer"])
+  expect(defaultFaults.filter((kind) => !setup.kinds.includes(kind))).toEqual(["lose-response"])
 })
 
 test.each([
@@ -44,8 +44,6 @@ test.each([
 test.each([
   [{}, 30, []],
   [{ timeout: 5, properties: ["order"] }, 5, ["order"]],
-  [{ patience: 6, promises: ["order"] }, 6, ["order"]],
-  [{ timeout: 5, patience: 6, properties: ["order"], promises: ["exactly-once"] }, 5, ["order", "exactly-once"]],
 ] as const)("%j sets the timeout %i, and adds the properties %j", (options, timeout, added) => {
   const defaults = createSetup(["node"], { input: "a" }).properties
   expect(createSetup(["node"], { input: "a", ...options })).toMatchObject({
@@ -54,18 +52,11 @@ test.each([
   })
 })
 
-test.each([
-  ["lose-response", "lose-answer"],
-  ["delay-response", "delay-answer"],
-] as const)("%s is the fault with the id %s", (name, id) => {
-  const [byName, byId] = [name, id].map((kind) => fc.sample(faultPlans({ faults: [kind] }), { seed: 1, numRuns: 5 }))
-  expect(byName).toEqual(byId)
-  const { plan } = createSetup(["node"], {
-    input: "a",
-    faults: [name, id],
-    plan: [{ kind: name, at: "Fetch", count: 1 }],
-  })
-  expect(plan).toEqual([{ kind: id, at: "Fetch", count: 1 }])
+test("skipProperties turns off a default property, but not a requested one", () => {
+  expect(createSetup(["node"], { input: "a", skipProperties: ["catches-up"] }).properties).not.toContain("catches-up")
+  expect(() => createSetup(["node"], { input: "a", properties: ["order"], skipProperties: ["order"] })).toThrow(
+    "the property order is both requested and skipped",
+  )
 })
 
 test("plans have each usual fault that fits the application, and only its own requests", () => {

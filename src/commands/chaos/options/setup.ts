@@ -1,9 +1,8 @@
 import { QuorateError } from "../../../support/errors.ts"
 import { checkOptions } from "../../../support/validate.ts"
 import { applicationProperties, propertyNames } from "../catalogue.ts"
-import { faultId } from "../faults/names.ts"
 import { kafkaFaults, resolveFaultKinds } from "../faults/table.ts"
-import type { Application, FaultKind, FaultName, FaultPlan } from "../types.ts"
+import type { Application, FaultKind } from "../types.ts"
 import { optionError, rejectConflicts } from "./conflicts.ts"
 import { escapeInlineCode } from "./placeholders.ts"
 import type { ChaosSetup } from "./resolved.ts"
@@ -11,9 +10,6 @@ import { optionsSchema } from "./schema.ts"
 import type { ChaosOptions } from "./types.ts"
 
 /* Turns the user's options for Kafka into a `ChaosSetup`. */
-
-const withFaultIds = (plan: FaultPlan<FaultName>): FaultPlan =>
-  plan.map((fault) => ({ ...fault, kind: faultId(fault.kind) }))
 
 /** Checks the options before anything starts, and fills in the defaults. */
 export function createSetup(application: Application, options: ChaosOptions, platform = process.platform): ChaosSetup {
@@ -28,7 +24,7 @@ export function createSetup(application: Application, options: ChaosOptions, pla
     ...resolveChecks(options),
     ...resolveFaults(options, isCommand && platform === "win32"),
     application: parseApplication(application),
-    plan: options.plan && withFaultIds(options.plan),
+    plan: options.plan,
     input: toList(options.input),
     output: toList(options.output),
     deadLetter: toList(options.deadLetter),
@@ -40,12 +36,12 @@ export function createSetup(application: Application, options: ChaosOptions, pla
     // The default of librdkafka. That of the Java client is 120 s.
     deliveryTimeout: options.deliveryTimeout ?? 300,
     proxy,
-    givenOptions: Object.entries({ ...options, timeout: options.timeout ?? options.patience })
+    givenOptions: Object.entries(options)
       .filter(([, value]) => value !== undefined)
       .map(([name]) => name),
     slow: options.slow ?? 3,
     outage: options.outage ?? 3,
-    timeout: options.timeout ?? options.patience ?? 30,
+    timeout: options.timeout ?? 30,
     startTimeout: options.startTimeout ?? 120,
     parallel: hasFixedPort ? 1 : options.parallel,
   }
@@ -71,15 +67,18 @@ const toList = (given: string | readonly string[] = []): readonly string[] => [.
 function resolveChecks({
   expect,
   properties = [],
-  promises = [],
+  skipProperties = [],
 }: ChaosOptions): Pick<ChaosSetup, "expect" | "properties"> {
-  const named = [...properties, ...promises, ...(expect === "baseline" ? ["same-as-baseline"] : [])]
+  const named = [...properties, ...(expect === "baseline" ? ["same-as-baseline"] : [])]
   const hasBaseline = named.includes("same-as-baseline")
   if (hasBaseline && expect && expect !== "baseline")
     throw optionError("expect", `the property same-as-baseline needs baseline, found ${expect}`)
+  const both = skipProperties.find((one) => named.includes(one))
+  if (both) throw optionError("skipProperties", `the property ${both} is both requested and skipped`)
+  const enabled = propertyNames.filter((one) => applicationProperties[one].enabled === "always" || named.includes(one))
   return {
-    expect: expect ?? (hasBaseline ? "baseline" : "any-output"),
-    properties: propertyNames.filter((one) => applicationProperties[one].isDefault || named.includes(one)),
+    expect: hasBaseline ? "baseline" : expect,
+    properties: enabled.filter((one) => !skipProperties.includes(one)),
   }
 }
 
@@ -95,7 +94,7 @@ function resolveFaults(options: ChaosOptions, lacksSignals: boolean): Pick<Chaos
   }
   const requested = named.filter((name) => name !== "default")
   for (const name of requested) {
-    const obstacle = explainInapplicable(faultId(name))
+    const obstacle = explainInapplicable(name)
     if (obstacle) throw optionError(plan ? "plan" : "faults", `the fault ${name} ${obstacle}`)
   }
   const kinds = resolveFaultKinds(named).filter((kind) => !explainInapplicable(kind))

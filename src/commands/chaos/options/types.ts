@@ -1,5 +1,5 @@
 import type { ClusterOptions, StoredRecord } from "../../../serve/index.ts"
-import type { ApplicationFailure, ApplicationProperty, FaultName, FaultPlan } from "../types.ts"
+import type { ApplicationFailure, ApplicationProperty, FaultKind, FaultPlan } from "../types.ts"
 
 /** A record for Quorate to produce to an input topic. */
 export interface InputRecord<Data = string> {
@@ -15,7 +15,8 @@ export interface InputRecord<Data = string> {
 }
 
 /** Options for testing an application. Times are in seconds. */
-export interface ChaosOptions extends Pick<ClusterOptions, "brokers" | "port" | "topics" | "kafka" | "set"> {
+export interface ChaosOptions
+  extends Pick<ClusterOptions, "cluster" | "brokers" | "port" | "topics" | "kafka" | "set"> {
   /** The topics that Quorate writes, and the application reads. */
   readonly input?: string | readonly string[] | undefined
   /** The topics that the application writes. */
@@ -30,7 +31,10 @@ export interface ChaosOptions extends Pick<ClusterOptions, "brokers" | "port" | 
   readonly results?: string | undefined
   /** A log line that matches counts as an output: its first group, or else the whole line. */
   readonly processed?: string | RegExp | undefined
-  /** Whether each input must reach any output (default), each output, or the same outputs as without faults. */
+  /**
+   * Whether each input must reach any output, each output, or the same outputs as without faults. By default, it must
+   * reach each output that got every input without faults.
+   */
   readonly expect?: "any-output" | "each-output" | "baseline" | undefined
   /** Where an output names its input: `key`, a JSON field such as `order.id`, `header NAME`, `column 2` or `word 3`. */
   readonly idField?: string | undefined
@@ -56,16 +60,16 @@ export interface ChaosOptions extends Pick<ClusterOptions, "brokers" | "port" | 
   readonly match?: ((output: StoredRecord) => string) | undefined
   /** Properties to check in addition to the default ones. */
   readonly properties?: readonly ApplicationProperty[] | undefined
-  /** @deprecated Use `properties`. If both are set, both lists are checked. */
-  readonly promises?: readonly ApplicationProperty[] | undefined
+  /** Properties not to check, although they are on by default or the application gives the evidence for them. */
+  readonly skipProperties?: readonly ApplicationProperty[] | undefined
   /** The fault types to inject. `default` means all except `poison`, `isolate-broker` and `unclean-election`. */
-  readonly faults?: readonly (FaultName | "default")[] | undefined
+  readonly faults?: readonly (FaultKind | "default")[] | undefined
   /** The fault types to leave out. */
-  readonly skipFaults?: readonly FaultName[] | undefined
+  readonly skipFaults?: readonly FaultKind[] | undefined
   /** Continues after a failure, and lists the distinct ones. */
   readonly keepGoing?: boolean | undefined
   /** Runs only this plan, such as `failure.plan` of an earlier report. */
-  readonly plan?: FaultPlan<FaultName> | undefined
+  readonly plan?: FaultPlan | undefined
   /**
    * Runs `plan` on real servers. Without one, it searches on the model, and confirms each failure there. Needs Java 17
    * and Maven.
@@ -93,8 +97,6 @@ export interface ChaosOptions extends Pick<ClusterOptions, "brokers" | "port" | 
   readonly lossTimeout?: number | undefined
   /** How long a producer may keep retrying a write before it counts as stuck. Default: 300. */
   readonly deliveryTimeout?: number | undefined
-  /** @deprecated Use `timeout`, which takes precedence. */
-  readonly patience?: number | undefined
   /** The folder for the logs of a check that did not pass. Default: the system's temporary folder. */
   readonly logs?: string | undefined
   /** Called as soon as a run seems to fail. The failure is not confirmed yet. */

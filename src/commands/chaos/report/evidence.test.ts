@@ -27,11 +27,16 @@ function describeFailure(spec: RunSpecification, steps: ChaosTestStep, lines: Ru
   const runState = runOf(spec, steps)
   const { violation } = decideVerdict(runState)
   assert(violation)
-  return buildKafkaFailure({ runState, violation, log: { lines }, brokers: 1 } as FinishedKafkaRun, violation)
+  return buildKafkaFailure(
+    { runState, violation, log: { lines }, brokers: 1, partitions: [] } as unknown as FinishedKafkaRun,
+    violation,
+  )
 }
 
 test("the timeline of a reordering shows both records", () => {
-  expect(describeFailure(specOf({ properties: ["order"] }), [consumed("k=x k=y"), outputs("k=y k=x")]).story).toEqual([
+  expect(
+    describeFailure(specOf({ properties: ["order"] }), [consumed("k=x k=y"), outputs("k=y k=x")]).timeline,
+  ).toEqual([
     "in@0 is the input at offset 0 of in-0",
     "in@1 is the input at offset 1 of in-0",
     "instance 1 fetches offsets 0 to 1 of in-0",
@@ -46,9 +51,9 @@ test("the timeline of a missing join result shows the partner", () => {
   const both = [consumed("a b"), inputs("b a", "right"), committed(2, "right")]
   const spec = specOf({ input: ["in", "right"], expect: "baseline" }, [both, outputs("a b")])
   const later = event("fetch", { instance: "instance 2", broker: 1, partition: "right-0", from: 0, to: 2 })
-  const { story, cure } = describeFailure(spec, [both, fault("kill"), later, outputs("a")])
-  expect(cure).toContain("survives a restart")
-  expect(story.filter((line) => line.includes("is the input"))).toEqual([
+  const { timeline, fix } = describeFailure(spec, [both, fault("kill"), later, outputs("a")])
+  expect(fix).toContain("survives a restart")
+  expect(timeline.filter((line) => line.includes("is the input"))).toEqual([
     "b is the input at offset 1 of in-0",
     "right@0 is the input at offset 0 of right-0",
   ])
@@ -56,16 +61,16 @@ test("the timeline of a missing join result shows the partner", () => {
 
 test("skipped offsets are shown even if the outputs name no input", () => {
   const spec = specOf({ expect: "baseline" }, [consumed("a b"), outputs(keyless("x"))])
-  expect(describeFailure(spec, [inputs("a b"), fault("kill"), latest(2), fetched(2, 2)]).story).toContain(
+  expect(describeFailure(spec, [inputs("a b"), fault("kill"), latest(2), fetched(2, 2)]).timeline).toContain(
     "instance 1 starts at the latest offset of in-0, and skips offsets 0 to 1",
   )
 })
 
 test("the timeline of a crash has nothing that happened after it", () => {
   const steps = [consumed("a"), outputs("a"), crashed, event("start", { instance: "instance 2" })]
-  const { story, says } = describeFailure(specOf({ properties: ["never-crashes"] }), steps)
-  expect(story.at(-1)).toBe(says)
-  expect(story).not.toContain("instance 2 starts")
+  const { timeline, says } = describeFailure(specOf({ properties: ["never-crashes"] }), steps)
+  expect(timeline.at(-1)).toBe(says)
+  expect(timeline).not.toContain("instance 2 starts")
 })
 
 test("the excerpt has only the lines that bear on the failure", () => {
@@ -97,13 +102,13 @@ test.each([
 
 test("the timeline of a loss shows the failed EndTxn and the aborted output", () => {
   const instance = "instance 1"
-  const { story } = describeFailure(specOf(), [
+  const { timeline } = describeFailure(specOf(), [
     [inputs("a b"), fault("expire-transaction")],
     event("error", { instance, broker: 1, api: "EndTxn", error: "PRODUCER_FENCED" }),
     event("abort", { instance, outputs: [{ sink: "out", key: "a", value: null }] }),
     [outputs("b"), committed(2)],
   ])
-  expect(story.slice(1, 3)).toEqual([
+  expect(timeline.slice(1, 3)).toEqual([
     "EndTxn from instance 1 fails with PRODUCER_FENCED",
     "a was written to out, but its transaction is aborted",
   ])

@@ -1,12 +1,15 @@
+import { decide } from "../../../report/decide.ts"
 import { isFatalExit } from "../core/events.ts"
 import { buildEvidence, buildFailure, type RunDescription } from "../core/evidence.ts"
 import { isLiveness } from "../harm.ts"
 import { listUsed } from "../judge/events.ts"
 import { isNumeric } from "../judge/fields.ts"
 import { buildIdIndex } from "../judge/matching.ts"
+import { acceptsAnyOutput, inferenceOf } from "../judge/specification.ts"
 import type { ApplicationViolation } from "../judge/verdict.ts"
 import type { FinishedKafkaRun } from "../run/run-plan.ts"
-import type { ApplicationFailure, FaultRun, RunEvidence, RunLogLine } from "../types.ts"
+import type { ApplicationFailure, PlanReport, RunEvidence, RunLogLine } from "../types.ts"
+import { findCause } from "./cause.ts"
 import { buildEntries } from "./entries.ts"
 import { suggestFix } from "./fixes.ts"
 import type { RecordTrace } from "./trace.ts"
@@ -66,13 +69,30 @@ function describeRun(result: FinishedKafkaRun): RunDescription {
 
 export const buildKafkaEvidence = (result: FinishedKafkaRun): RunEvidence => buildEvidence(describeRun(result))
 
-export const buildKafkaFailure = (result: FinishedKafkaRun, violation: ApplicationViolation): ApplicationFailure =>
-  buildFailure(describeRun(result), violation, suggestFix(traceRecord(result.runState, violation)))
+/** The option that turns off a check which the user has not asked for. */
+function findRelaxingOption({ run: { spec, sinksOf }, property, id = "" }: RecordTrace): string | undefined {
+  if (inferenceOf(spec, property)) return `--skip-property ${property}`
+  const isPartial = property === "at-least-once" && sinksOf.has(id)
+  return isPartial && spec.expect === undefined && acceptsAnyOutput(spec) ? "--expect any-output" : undefined
+}
 
-export function toFaultRun(result: FinishedKafkaRun): FaultRun {
+export function buildKafkaFailure(result: FinishedKafkaRun, violation: ApplicationViolation): ApplicationFailure {
+  const trace = traceRecord(result.runState, violation)
+  return {
+    ...buildFailure(describeRun(result), violation, suggestFix(trace)),
+    cause: findCause(trace, result.partitions),
+    accept: findRelaxingOption(trace),
+  }
+}
+
+export function reportOnRun(result: FinishedKafkaRun): PlanReport {
   const { fired, checks, violation, undecided } = result
-  if (violation) return { verdict: "violated", fired, checks, failure: buildKafkaFailure(result, violation) }
-  return undecided
-    ? { verdict: "undecided", fired, checks, reason: undecided.message, ...buildKafkaEvidence(result) }
-    : { verdict: "passed", fired, checks }
+  const findings = violation ? [buildKafkaFailure(result, violation)] : []
+  const doubts = undecided ? [{ kind: undecided.cause, says: undecided.message }] : []
+  return {
+    ...decide({ faults: "given", findings, doubts }),
+    fired,
+    checks,
+    ...(undecided && { reason: undecided.message, ...buildKafkaEvidence(result) }),
+  }
 }

@@ -31,7 +31,8 @@ const taken = [inputs("a b"), uses("commits", "in"), fetched(0, 2), outputs("a")
 const transactional = [taken, uses("trigger", "TxnOffsetCommit")]
 const aborted = event("abort", { instance: "instance 1", outputs: [] })
 const rejected = [fault("fail"), refused("Produce", "MESSAGE_TOO_LARGE")]
-const writesWith = (acks: number): ChaosTestStep => event("producer", { topic: "out", acks, isIdempotent: false })
+const writesWith = (acks: number): ChaosTestStep =>
+  event("producer", { topic: "out", acks, isIdempotent: false, isTransactional: false })
 const plain = specOf({}, [consumed("a b"), outputs("a b")])
 const nameless = specOf({ expect: "baseline" }, [consumed("a b"), outputs(keyless("x", "y"))])
 

@@ -1,4 +1,6 @@
+import { findWeakSetting, weakSettings } from "../../../report/losses.ts"
 import { formatList } from "../../../support/text.ts"
+import type { ClusterPartition } from "../cluster/interface.ts"
 import { inputField } from "../judge/baseline.ts"
 import { isTopic, listUsed } from "../judge/events.ts"
 import { isOwnInput } from "../judge/ledger.ts"
@@ -49,6 +51,22 @@ export function retentionNotes({ set = {}, topics = {} }: ChaosSetup): readonly 
     : [
         `Retention (${formatList(names)}) applies only in the fault compact, to topics with cleanup.policy=compact,delete`,
       ]
+}
+
+/** The faults spare a topic's last replica, because they test the application. So a pass says what else can happen. */
+export function weakSettingNotes(
+  { input, output }: ChaosSetup,
+  partitions: readonly ClusterPartition[],
+): readonly string[] {
+  for (const { topic, replicas, minInsyncReplicas } of partitions) {
+    const cause = findWeakSetting({ replicationFactor: replicas.length, minInsyncReplicas })
+    if (cause?.kind !== "weak-setting" || ![...input, ...output].includes(topic)) continue
+    const { says, fix } = weakSettings[cause.loss]
+    return [
+      `Kafka itself can lose records of ${topic}: ${says}. This check tests the application, and not the cluster. Use ${fix}`,
+    ]
+  }
+  return []
 }
 
 /** What a verdict covers, and which option would cover more. `first` is the first run without faults. */

@@ -5,7 +5,9 @@ import type { ChaosSetup } from "../options/resolved.ts"
 import type { KafkaRunJournal } from "./journal.ts"
 
 /** The options, and what the search has chosen for one run. */
-export interface KafkaRunSetup extends ChaosSetup, Pick<RunSpecification, "profile" | "waits" | "skipsProbe"> {
+export interface KafkaRunSetup
+  extends ChaosSetup,
+    Pick<RunSpecification, "profile" | "inferred" | "waits" | "skipsProbe"> {
   /** The seconds for which a start keeps a processor busy. */
   readonly startCost?: number | undefined
   /** Generated ids count on from here, if the application remembers those of earlier runs. */

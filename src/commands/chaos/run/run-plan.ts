@@ -1,4 +1,5 @@
 import { formatCount } from "../../../support/text.ts"
+import type { ClusterPartition } from "../cluster/interface.ts"
 import { adaptRealCluster } from "../cluster/real/cluster.ts"
 import type { StartedBrokers } from "../cluster/real/start.ts"
 import { startBrokers } from "../cluster/real/start.ts"
@@ -10,7 +11,6 @@ import { clusterLogSource } from "../core/log-hints.ts"
 import { wasOverloaded } from "../core/overload.ts"
 import { type ChaosRunContext, withRunContext } from "../core/run-context.ts"
 import { runBeforeRun } from "../core/shell.ts"
-import { faultLabel } from "../faults/names.ts"
 import { asStalled } from "../judge/ending.ts"
 import type { KafkaEventKind, KafkaRunEvent } from "../judge/events.ts"
 import type { KafkaRunState } from "../judge/run-state.ts"
@@ -32,6 +32,7 @@ export interface FinishedKafkaRun
   readonly fired: FaultPlan
   readonly runState: KafkaRunState
   readonly brokers: number
+  readonly partitions: readonly ClusterPartition[]
 }
 
 async function createContext(
@@ -71,6 +72,7 @@ async function executePlan(
       skipped: runState.events.skip,
       log,
       brokers: cluster.brokers.length,
+      partitions: cluster.partitions(),
       isOverloaded: wasOverloaded(runState.events, Math.max(0, journal.now - context.setup.timeout), journal.now),
       longestDelay: findLongestDelay(runState.events),
     }
@@ -128,7 +130,7 @@ function describeBrokerWait({ cluster, journal }: KafkaRunContext): string | und
   const phase = cluster.faults.phase()
   const last = journal.events.fault.at(-1)
   if (phase === "steady" || last === undefined) return undefined
-  return `waiting for the brokers to ${phase === "injecting" ? "notice" : "recover from"} the fault ${faultLabel(last.fault.kind)}`
+  return `waiting for the brokers to ${phase === "injecting" ? "notice" : "recover from"} the fault ${last.fault.kind}`
 }
 
 /** Waits are recorded once a second, and clients back off for about as long. */

@@ -88,12 +88,15 @@ export class TrafficObserver {
 
   #seeProduce({ body, topicName }: ObservedRequest): void {
     const { journal } = this.#context
-    const { acks, topicData } = body as RequestOf<"Produce">
+    const { acks, topicData, transactionalId } = body as RequestOf<"Produce">
+    const isTransactional = Boolean(transactionalId)
     for (const data of topicData) {
       const topic = topicName(data)
       journal.use("writes", topic)
-      if (journal.events.producer.some((one) => one.topic === topic && one.acks === acks)) continue
-      journal.add("producer", { topic, acks, isIdempotent: hasProducerId(data.partitionData[0]?.records ?? null) })
+      const known = journal.events.producer.filter((one) => one.topic === topic)
+      if (known.some((one) => one.acks === acks && one.isTransactional === isTransactional)) continue
+      const isIdempotent = hasProducerId(data.partitionData[0]?.records ?? null)
+      journal.add("producer", { topic, acks, isIdempotent, isTransactional })
     }
   }
 

@@ -9,6 +9,7 @@ import type { PlanRunner } from "../core/runner.ts"
 import type { ChaosCalibration } from "../core/search.ts"
 import { parallelRunsMin } from "../core/throttle.ts"
 import { cannotDetectLoss, learnBaseline } from "../judge/baseline.ts"
+import { withInferredProperties } from "../judge/inference.ts"
 import { explainUntestable, findUnusedOption } from "../judge/obstacles.ts"
 import { learnProfile } from "../judge/run-state.ts"
 import { hasInputSource, namedSinks } from "../judge/specification.ts"
@@ -19,7 +20,7 @@ import type { FinishedKafkaRun } from "../run/run-plan.ts"
 
 /*
  * Calibration on Kafka: the runs without faults before the search. They check that the options fit the application,
- * learn its profile and its baseline, and find out whether runs can go in parallel.
+ * learn its profile, its baseline and its properties, and find out whether runs can go in parallel.
  */
 
 /** The brokers of all runs share one thread, so there is a cap. */
@@ -221,7 +222,8 @@ export async function calibrate(
       : Math.max(setup.timeout, gapsPerTimeout * profile.longestGap),
   }
   const calibration = await isolateRuns(adapted, first, runner, isShared ? assumedSharedNote : undefined)
-  return setup.expect === "baseline" && calibration.runs.every(hasPassed) && !setup.shouldStop?.()
-    ? withBaseline(calibration)
-    : calibration
+  if (!calibration.runs.every(hasPassed) || setup.shouldStop?.()) return calibration
+  const further = calibration.runs.slice(1).map(({ runState }) => runState)
+  const inferred = { ...calibration, setup: withInferredProperties(calibration.setup, [first.runState, ...further]) }
+  return setup.expect === "baseline" ? withBaseline(inferred) : inferred
 }

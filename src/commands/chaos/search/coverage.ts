@@ -81,9 +81,9 @@ export function longPlans(
 const groups: readonly (readonly FaultKind[])[] = [
   ["dependency-drop", "dependency-lose-response", "dependency-down"],
   ["fail"],
-  ["kill", "lose-answer", "move-leaders"],
+  ["kill", "lose-response", "move-leaders"],
   ["stop", "second-instance"],
-  ["crash-broker", "delay-answer", "outage"],
+  ["crash-broker", "delay-response", "outage"],
   ["expire-transaction", "expire-member", "pause", "lose-request"],
   ["hold-followers", "move-coordinators", "delay-request"],
   ["restart-broker", "lose-disk", "broker-down"],

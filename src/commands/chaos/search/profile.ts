@@ -25,6 +25,7 @@ export function describeKafkaProfile(setup: KafkaRunSetup, outputs: readonly str
   return [
     { name: "ids", value: ids.join(", "), flag: "--id-field" },
     { name: "expected output", value: describeOutputs(setup), flag: "--expect" },
+    { name: "also keeps", value: setup.inferred?.properties.join(", ") ?? "", flag: "--skip-property" },
     { name: "dead letters", value: deadLetters.join(", "), flag: "--dead-letter" },
     { name: "reads", value: profile.pollsOffsets ? "in micro-batches" : "" },
     { name: "timeout", value: formatSeconds(setup.timeout), flag: "--timeout" },

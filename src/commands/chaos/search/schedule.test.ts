@@ -74,10 +74,10 @@ test("even a slow application gets long faults and a quick restart, unless the u
 
 test.each<[FaultKind[], FaultKind[], boolean]>([
   [["fail"], ["kill"], true],
-  [["kill", "lose-answer"], ["kill"], true],
-  [["kill", "lose-answer"], [], false],
+  [["kill", "lose-response"], ["kill"], true],
+  [["kill", "lose-response"], [], false],
   [["kill"], ["kill"], false],
-  [["stop", "lose-answer"], ["kill"], false],
+  [["stop", "lose-response"], ["kill"], false],
 ])("in place of %j, with the faults %j, a single kill is tried: %s", (kinds, allowed, isTried) => {
   const plan = kinds.map((kind) => ({ kind, at: "Produce", count: 1 }))
   const simpler = simplerPlans(plan, { triggers: everything, callsWork: false }, allowed)

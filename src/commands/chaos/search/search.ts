@@ -1,20 +1,20 @@
 import { applicationProperties } from "../catalogue.ts"
 import type { ConfirmationPlan } from "../core/confirm.ts"
 import { findLastWords } from "../core/evidence.ts"
-import { type FailedChaosRun, hasPassed } from "../core/finished-run.ts"
+import { type FailedChaosRun, hasPassed, type ReportOf } from "../core/finished-run.ts"
 import type { OptionalObservation } from "../core/optional.ts"
 import type { RealBackend } from "../core/real.ts"
 import { FaultSearch } from "../core/search.ts"
 import { observeOptionalProperties } from "../judge/optional.ts"
-import { namedSinks } from "../judge/specification.ts"
+import { inferenceOf, namedSinks } from "../judge/specification.ts"
 import { computeWaits } from "../judge/waits.ts"
 import { buildKafkaEvidence, buildKafkaFailure } from "../report/evidence.ts"
 import { suggestFix } from "../report/fixes.ts"
-import { comparisonNotes, coverageNotes, retentionNotes } from "../report/notes.ts"
+import { comparisonNotes, coverageNotes, retentionNotes, weakSettingNotes } from "../report/notes.ts"
 import { traceRecord } from "../report/trace.ts"
 import type { KafkaRunSetup } from "../run/context.ts"
 import type { FinishedKafkaRun } from "../run/run-plan.ts"
-import type { ApplicationProperty, ChaosReport, FaultKind, ProfileEntry } from "../types.ts"
+import type { ApplicationProperty, FaultKind, ProfileEntry } from "../types.ts"
 import { withBaseline } from "./calibrate.ts"
 import { explainInapplicable, observeUsage, simplerPlans } from "./coverage.ts"
 import { describeKafkaProfile } from "./profile.ts"
@@ -48,7 +48,7 @@ export class KafkaSearch extends FaultSearch<KafkaRunSetup, FinishedKafkaRun> {
   protected override readonly retryChanges = { waits: "long", skipsProbe: true } as const
   protected readonly buildEvidence = buildKafkaEvidence
 
-  override async run(backend: RealBackend<KafkaRunSetup, FinishedKafkaRun>): Promise<ChaosReport> {
+  override async run(backend: RealBackend<KafkaRunSetup, FinishedKafkaRun>): Promise<ReportOf<FinishedKafkaRun>> {
     return { ...(await super.run(backend)), outputs: Object.fromEntries(this.#outputs) }
   }
 
@@ -56,7 +56,9 @@ export class KafkaSearch extends FaultSearch<KafkaRunSetup, FinishedKafkaRun> {
     runState,
     log,
   }: FinishedKafkaRun): readonly OptionalObservation<FinishedKafkaRun>[] {
-    return observeOptionalProperties(runState).map(({ instance, ...seen }) => ({
+    // The runs of calibration do not know yet which properties they enable.
+    const spec = { ...runState.spec, properties: this.calibration.setup.properties }
+    return observeOptionalProperties({ ...runState, spec }).map(({ instance, ...seen }) => ({
       ...seen,
       line: instance && findLastWords(log, instance),
     }))
@@ -148,7 +150,7 @@ export class KafkaSearch extends FaultSearch<KafkaRunSetup, FinishedKafkaRun> {
   }
 
   protected isRequired(property: ApplicationProperty): boolean {
-    return !applicationProperties[property].isDefault
+    return applicationProperties[property].enabled !== "always" && !inferenceOf(this.calibration.setup, property)
   }
 
   protected notes(isComplete: boolean): readonly string[] {
@@ -156,6 +158,7 @@ export class KafkaSearch extends FaultSearch<KafkaRunSetup, FinishedKafkaRun> {
     return [
       ...comparisonNotes(setup),
       ...retentionNotes(setup),
+      ...weakSettingNotes(setup, runs[0].partitions),
       ...(this.hasRecovered ? [`A run stalled for over ${Math.round(setup.timeout)} s, and then caught up`] : []),
       ...(isComplete
         ? [...this.schedule.notes, ...coverageNotes(runs[0].runState, setup, Object.fromEntries(this.#outputs))]

@@ -2,8 +2,9 @@
 // round, with the round's move and the fields that have changed.
 
 import * as z from "zod"
+import { formatName } from "../../../formats/stored/formats.ts"
 
-export const recordingFormat = "quorate-tape/1"
+export const recordingFormat = formatName("tape")
 
 /** The model has at most so many brokers, and so many servers in a quorum. */
 const serversMax = 7

@@ -5,10 +5,11 @@ import { gunzipSync } from "node:zlib"
 import type * as z from "zod"
 import { applyChanges, ofTopic, type RecordedTopics } from "../../../driver/instance/changes.ts"
 import type { ClusterShape, KafkaRecording, LockstepMove, RecordedRound } from "../../../driver/instance/recording.ts"
+import { findFormatProblem } from "../../../formats/stored/formats.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import { readText } from "../../../support/file.ts"
 import { formatPath, inputError } from "../../../support/problem.ts"
-import { validateData } from "../../../support/validate.ts"
+import { partAt, validateData } from "../../../support/validate.ts"
 import { headLine, type RoundLine, roundLine } from "./lines.ts"
 
 /** A day of recording is smaller. */
@@ -42,7 +43,10 @@ export const readRecording = (file: string): KafkaRecording => parseRecording(re
 /** The same for a text. `file` names it in messages. */
 export function parseRecording(text: string, file: string): KafkaRecording {
   const [first = "", ...others] = text.trimEnd().split("\n")
-  const { format: _, ...head } = parseLine(headLine, first, refuseAt(file, 1))
+  const refuseHead = refuseAt(file, 1)
+  const problem = findFormatProblem("tape", partAt(parseJson(first, refuseHead), ["format"]))
+  if (problem !== undefined) refuseHead(problem)
+  const { format: _, ...head } = parseLine(headLine, first, refuseHead)
   let seen: RecordedTopics = {}
   const rounds = others.map((one, at): RecordedRound => {
     const refuse = refuseAt(file, at + 2)

@@ -33,9 +33,17 @@ export interface ConfigDifference {
  * The keys that keep the trace's values. The real cluster gets them too, or only steps that it cannot run read them.
  */
 const kept = [
-  ...["brokers", "spareBrokers", "brokerIds", "racks", "clients", "topics", "consumer", "remembersAcks1"].map(
-    (key) => `kafka.${key}`,
-  ),
+  ...[
+    "brokers",
+    "spareBrokers",
+    "brokerIds",
+    "racks",
+    "clients",
+    "topics",
+    "consumer",
+    "remembersAcks1",
+    "extraAcks",
+  ].map((key) => `kafka.${key}`),
   ...["uncleanElection", "altersUncleanElection", "autoCreateTopics"].map((key) => `kafka.${key}`),
   ...["kraft.grain", "kraft.controllers", "kraft.spareControllers", "zookeeper.servers", "zookeeper.grain"],
   ...["kraft.racks", "zookeeper.racks", "start", "budgets"],
@@ -111,7 +119,8 @@ function buildRealConfig(trace: Trace, release: string): KafkaConfig {
 }
 
 function diffConfigs(inTrace: unknown, inCluster: unknown, id = ""): readonly ConfigDifference[] {
-  if (ofSearch.includes(id) || sameData(inTrace, inCluster)) return []
+  // An optional switch that is absent is off.
+  if (ofSearch.includes(id) || sameData(inTrace ?? false, inCluster ?? false)) return []
   if (!isObject(inTrace) || !isObject(inCluster)) return [{ id, inTrace, inCluster }]
   return Object.keys({ ...inTrace, ...inCluster }).flatMap((key) =>
     diffConfigs(partAt(inTrace, [key]), partAt(inCluster, [key]), id === "" ? key : `${id}.${key}`),

@@ -32,19 +32,18 @@ export function chooseRelease(trace: Trace, wanted: string | undefined): string 
     checkRelease(release, mode)
     return release
   }
+  const stated = resolveProfile(packageRoot, profileIn(trace.system, trace.config) ?? "", trace.system)
+  const own = typeof stated === "string" ? undefined : findRunnableRelease(stated.profile.version, mode)
+  if (own !== undefined) return own
   const runnable = readProfilesOf(packageRoot, trace.system).flatMap(({ name, version }) => {
     const release = findRunnableRelease(version, mode)
-    return release === undefined ? [] : [{ name, release, isPatch: name.endsWith(version) }]
+    return release === undefined ? [] : [{ release, isPatch: name.endsWith(version) }]
   })
   // A patch release with a profile of its own runs only if it fits better than all others.
   runnable.sort((a, b) => Number(b.isPatch) - Number(a.isPatch))
-  const own = runnable.find(({ name }) => name === profileIn(trace.system, trace.config))
-  return (
-    own?.release ??
-    findNearestRelease(
-      trace,
-      runnable.map(({ release }) => release),
-    )
+  return findNearestRelease(
+    trace,
+    runnable.map(({ release }) => release),
   )
 }
 

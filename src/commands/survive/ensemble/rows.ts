@@ -18,10 +18,10 @@ import { runOutageEvents } from "./run.ts"
 
 /** The worst case of a failure. The columns that only Kafka has, such as `groups`, are false or null. */
 export function computeEnsembleRow(layout: ClusterLayout, { says, cases }: ClusterFailure): FailureRow {
-  const { outcome, story } = cases({ layout, replicas: [], down: layout.servers.filter(({ isDown }) => isDown) })
+  const { outcome, timeline } = cases({ layout, replicas: [], down: layout.servers.filter(({ isDown }) => isDown) })
     .map((outageEvents) => runOutageEvents(layout, outageEvents))
     .reduce((worst, way) => (byHarm(way.outcome, worst.outcome) < 0 ? way : worst))
-  return { fails: says, outcome: { ...outcome, newTopics: false, groups: false, transactions: null }, story }
+  return { fails: says, outcome: { ...outcome, newTopics: false, groups: false, transactions: null }, timeline }
 }
 
 /** The failures of the table: more and more servers until writes stop, a rack, a disk and a rolling restart. */
@@ -46,7 +46,7 @@ export function checkEnsembleRequirement(
   failure: ClusterFailure,
 ): RequirementVerdict {
   const isBrokenAlready = !computeEnsembleRow(layout, noFailure).outcome.writes
-  const { outcome, story } = computeEnsembleRow(layout, isBrokenAlready ? noFailure : failure)
+  const { outcome, timeline } = computeEnsembleRow(layout, isBrokenAlready ? noFailure : failure)
   const holds = { records: outcome.keepsRecords, writes: outcome.writes }
   const violated = (["records", "writes"] as const).filter((what) => !holds[what])
   const [broken = null] = violated
@@ -56,7 +56,7 @@ export function checkEnsembleRequirement(
     doubts: [],
     broken,
     topics: [],
-    story: broken && story,
+    timeline: broken && timeline,
     breaches: violated.map((what) => ({ what, topics: [], partitions: [], brokenAlready: 0, isBrokenAlready })),
     covers: [],
   }

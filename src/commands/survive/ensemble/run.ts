@@ -34,17 +34,17 @@ interface Run {
 /** One way in which a failure happens to an ensemble, and what it leads to. */
 export interface EnsembleCase {
   readonly outcome: PartitionOutcome
-  readonly story: readonly SurvivalEvent[]
+  readonly timeline: readonly SurvivalEvent[]
 }
 
 /** Writes a node, lets the events happen one after another, and tries what still works. */
 export function runOutageEvents(layout: ClusterLayout, outageEvents: readonly OutageEvent[]): EnsembleCase {
   const start = cached(starts, layout, () => startRun(layout))
-  const story: SurvivalEvent[] = []
+  const timeline: SurvivalEvent[] = []
   let end = start
   for (const outageEvent of outageEvents) {
     const next = runAndSettle(end, stepsFor(end, outageEvent))
-    story.push(createTimelineEvent(layout, end, next, outageEvent.says))
+    timeline.push(createTimelineEvent(layout, end, next, outageEvent.says))
     end = next
   }
   const written = runAndSettle(end, [write])
@@ -55,7 +55,7 @@ export function runOutageEvents(layout: ClusterLayout, outageEvents: readonly Ou
     reads: end.state.zkClients[client]?.phase === "connected",
     keepsRecords: versionIn(writes ? end : heal(layout, end)) >= versionIn(start),
   }
-  return { outcome, story }
+  return { outcome, timeline }
 }
 
 const client = "client1"

@@ -10,7 +10,7 @@ const clusters = [1, 2].flatMap((minInsyncReplicas) =>
   [false, true].map((uncleanElection) => ({ brokers: 2, zookeeper: 1, minInsyncReplicas, uncleanElection })),
 )
 
-test.each(clusters)("every order of steps loses a record exactly where a story does: %j", (given) => {
+test.each(clusters)("every order of steps loses a record exactly where a timeline does: %j", (given) => {
   const { layout, kind, cluster } = interpretOne([], given)
   const driver = createDriver(cluster, { brokerCrashes: 2, records: 1 })
   const keepsRecords: Always<DataPlane> = {

@@ -40,7 +40,7 @@ export interface PartitionRun {
   readonly cutOff: readonly LayoutServer[]
   /** Whether a quorum of voters has come back with empty disks. They then agree that there are no topics. */
   readonly hasLostMetadata: boolean
-  readonly story: readonly SurvivalEvent[]
+  readonly timeline: readonly SurvivalEvent[]
 }
 
 /** While no ZooKeeper server fails, one of them does what they all do together, and is much faster. */
@@ -75,7 +75,17 @@ export function startEmptyRun(
       driverState = runEvent(driver, driverState, { does: "forget", brokers: [index + 1], servers }) ?? driverState
     }
   }
-  return { layout, replicas, placement, driver, driverState, down: [], cutOff: [], hasLostMetadata: false, story: [] }
+  return {
+    layout,
+    replicas,
+    placement,
+    driver,
+    driverState,
+    down: [],
+    cutOff: [],
+    hasLostMetadata: false,
+    timeline: [],
+  }
 }
 
 /**
@@ -160,8 +170,8 @@ export function applyOutageEvent(run: PartitionRun, outageEvent: OutageEvent): P
   })
   if (driverState === undefined) return undefined
   const hasLostMetadata = run.hasLostMetadata || (isReturn && losesMetadata(run, emptied))
-  const story = [...run.story, createTimelineEvent(run, driverState, says)]
-  return { ...run, driverState, down, cutOff, hasLostMetadata, story }
+  const timeline = [...run.timeline, createTimelineEvent(run, driverState, says)]
+  return { ...run, driverState, down, cutOff, hasLostMetadata, timeline }
 }
 
 /** ZooKeeper's servers are processes of the model. It has all controllers as one process, so they are counted here. */

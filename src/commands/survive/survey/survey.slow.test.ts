@@ -75,7 +75,7 @@ Default configs for brokers in the cluster are:
 MaxFollowerLag: 0
 CurrentVoters: [1,2,3]`
   const question = { events: 1, require: ["broker 2"] }
-  const { settings: _, ...ofFiles } = survive({ ...question, texts: { output }, kafka: "4.4" })
+  const { settings: _, notes: __, ...ofFiles } = survive({ ...question, texts: { output }, kafka: "4.4" })
   expect(await surviveLive(url, { ...quick, ...question })).toMatchObject(ofFiles)
   expect(ofFiles.requirements).toMatchObject([{ broken: "writes" }])
   expect(received.filter(({ api }) => !/^(ApiVersions|Metadata|Describe)/.test(api))).toEqual([])
@@ -155,7 +155,7 @@ describe("the command", () => {
     const servers = [1, 2, 3, 4, 5].map((id) => `server.${id}=z${id}:2888:3888\n`)
     const file = fileIn(root, "zoo.cfg", `tickTime=2000\n${servers.join("")}`)
     const { out } = await quorateLive(root, ["survive", url, file, "--events=1"])
-    expect(out).toMatch(/^1 broker · 5 ZooKeeper servers/)
+    expect(out).toMatch(/^1 broker · 5 ZooKeeper servers/m)
     expect(out).not.toMatch(/line 0|:0\b/)
   })
 

@@ -8,6 +8,7 @@ import { historyInFile, judgeHistory } from "../../../index.ts"
 import { selectRules } from "../catalog.ts"
 import type { FaultRound, TestOptions } from "../options.ts"
 import { testServer } from "../test-server.ts"
+import { listDivergences } from "../verdict.ts"
 
 const folder = mkdtempSync(join(tmpdir(), "together-"))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -48,28 +49,28 @@ describe.concurrent("the second phase", () => {
     const { run, record } = await start(context, flaw)
     const named: (string | undefined)[] = []
     for (let seed = 1; seed <= 8 && !named.includes(rule); seed += 1) {
-      const { divergences } = await run({ seed, runs: 1, ...(features && { features }) })
+      const divergences = listDivergences(await run({ seed, runs: 1, ...(features && { features }) }))
       named.push(divergences.find(({ feature }) => feature === "concurrency")?.id)
     }
     expect(named).toContain(rule)
-    expect(judgeHistory(historyInFile(record)).violation?.promise?.name).toBe(rule)
+    expect(judgeHistory(historyInFile(record)).violation?.property).toBe(rule)
   })
 
   test("passes a right server, checks each rule, and removes its nodes", async (context) => {
     const { fake, run, record } = await start(context)
     const rounds: FaultRound[] = []
     const report = await run({ fault: async (at) => void rounds.push(at) })
-    expect(report).toMatchObject({ verdict: "passed", divergences: [], leftovers: [] })
+    expect(report).toMatchObject({ verdict: "passed", violations: [], tolerated: [], leftovers: [] })
     expect(report.features.at(-1)?.rules.filter(({ checks }) => checks === 0)).toEqual([])
     expect(rounds).toMatchObject([1, 2, 3].map((round) => ({ round, leader: { host: "127.0.0.1" } })))
-    expect(judgeHistory(historyInFile(record)).verdict).toBe("allowed")
+    expect(judgeHistory(historyInFile(record)).verdict).toBe("passed")
     expect(fake.paths()).toEqual([])
   })
 
   test("reports a server that does not come back, and accepts that if it is known", async (context) => {
     const { fake, run } = await start(context)
     const report = await run({ fault: fake.close, timeout: 2, known: ["cluster-serves-again"] })
-    expect(report).toMatchObject({ divergences: [{ id: "cluster-serves-again", isKnown: true }], notSeen: [] })
+    expect(report).toMatchObject({ tolerated: [{ id: "cluster-serves-again", isKnown: true }], notSeen: [] })
   })
 
   test("leaves out a feature that has broken a guarantee", async (context) => {
@@ -83,7 +84,7 @@ describe.concurrent("the second phase", () => {
   test("records no field in which the server is known to differ", async (context) => {
     const { run } = await start(context, "counts only creates in cversion")
     const report = await run({ features: ["stat", "concurrency"] })
-    expect(report.divergences.map(({ id }) => id)).toEqual(["cversion-counts-child-changes"])
+    expect(listDivergences(report).map(({ id }) => id)).toEqual(["cversion-counts-child-changes"])
     expect(report.verdict).toBe("passed")
   })
 
@@ -95,7 +96,7 @@ describe.concurrent("the second phase", () => {
     }
     const report = await run({ fault, shouldStop: () => isStopped })
     expect(report).toMatchObject({ verdict: "undecided", stoppedBy: "interrupt" })
-    expect(judgeHistory(historyInFile(record)).verdict).toBe("allowed")
+    expect(judgeHistory(historyInFile(record)).verdict).toBe("passed")
     expect(fake.paths()).toEqual([])
   })
 

@@ -2,11 +2,13 @@
 // checker of `quorate judge` then checks what they saw.
 
 import { closeSync, existsSync, openSync, rmSync } from "node:fs"
+import type { ReportedDoubt } from "../../../report/report.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import { HistoryRecorder } from "../../../wire/recorder/history.ts"
 import { defaults, type TestOptions } from "../options.ts"
 import type { TestReport } from "../report.ts"
 import type { TestedServer } from "../server.ts"
+import type { PhaseResults } from "../verdict.ts"
 import { startTimer } from "./deadline.ts"
 import { WorkloadRunner } from "./phase.ts"
 import { concurrency, type LiveProperties } from "./properties.ts"
@@ -17,13 +19,14 @@ const phaseBudget = 11_500
 /** After faults the history is longer, so its check gets this many request timeouts of its own. */
 const checkTimeouts = 6
 
-export type PhaseResults = Pick<TestReport, "features" | "divergences" | "stoppedBy">
+/** Calls a function that writes a file, and deals with its failure. */
+export type AttemptOutput = (file: string, write: () => void) => void
 
 /** Decides whether the phase runs and with which features, and adds its results to those of the first phase. */
 export class ConcurrentTest {
   readonly notes: string[] = []
+  readonly doubts: ReportedDoubt[] = []
   requests = 0
-  isUndecided = false
   readonly #history: HistoryRecorder
   readonly #properties: LiveProperties
   readonly #options: TestOptions
@@ -51,7 +54,11 @@ export class ConcurrentTest {
     if (divergences.length > 1)
       this.notes.push("The divergences of the concurrent clients may share one cause. Start with the first.")
     this.requests = requests
-    this.isUndecided = isUndecided
+    if (isUndecided)
+      this.doubts.push({
+        kind: "unchecked-history",
+        says: "the history of the concurrent clients could not be checked",
+      })
     const isInterrupted = this.#isChosen && this.#options.shouldStop?.() === true
     return {
       ...first,
@@ -100,8 +107,9 @@ export class ConcurrentTest {
   }
 
   /** After the cleanup: writes the record, and throws the error of a fault that has failed. */
-  end(leftovers: readonly string[]): void {
-    if (this.#options.record !== undefined) saveRecord(this.#options.record, this.#history)
+  end(leftovers: readonly string[], attempt: AttemptOutput = withFileError): void {
+    const { record } = this.#options
+    if (record !== undefined) attempt(record, () => this.#history.save(record))
     if (this.#error === undefined) return
     if (leftovers.length > 0) this.#error.message += `\nThe test could not remove ${leftovers.join(", ")}.`
     throw this.#error
@@ -134,10 +142,6 @@ function checkRecord(file: string): void {
     closeSync(openSync(file, "a"))
     if (isNew) rmSync(file)
   })
-}
-
-function saveRecord(file: string, history: HistoryRecorder): void {
-  withFileError(file, () => history.save(file))
 }
 
 function withFileError(file: string, write: () => void): void {

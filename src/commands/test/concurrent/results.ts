@@ -1,7 +1,7 @@
 // Passes the history of the concurrent phase to the checker, and turns its result into a row of the report. A history
 // with too few acknowledged writes or reads does not count as checked.
 
-import { judgeHistory } from "../../../oracle/history/judge-history.ts"
+import { checkResponses } from "../../../oracle/history/judge-history.ts"
 import { historyOf } from "../../../oracle/history/read/history.ts"
 import type { HistoryReport, HistoryViolation, ToldOperation } from "../../../oracle/history/report.ts"
 import { printable } from "../../../oracle/strict/core/text.ts"
@@ -51,8 +51,8 @@ export function createConcurrentResults(
   const parsed = lines.map((line) => JSON.parse(line))
   const report = checkHistory(lines, isLate)
   const undecided = typeof report === "string" ? report : undefined
-  const { violation, others = [], leftOut = [] } = typeof report === "string" ? ({} as Partial<HistoryReport>) : report
-  const violations = violation === undefined ? [] : [violation, ...others]
+  const { violations = [], leftOut = [] } = typeof report === "string" ? ({} as Partial<HistoryReport>) : report
+  const [violation] = violations
   const found = [...violations.flatMap((one) => describeViolation(one, properties)), ...describeOutage(outcome)]
   const byRule = groupBy(found, ({ rule }) => rule.name)
 
@@ -98,7 +98,7 @@ function checkHistory(lines: readonly string[], isLate: () => boolean): HistoryR
   const start = process.cpuUsage()
   const microseconds = cpuAllowance.base + cpuAllowance.perLine * lines.length
   try {
-    const report = judgeHistory(historyOf(lines), {
+    const report = checkResponses(historyOf(lines), {
       shouldStop: () => isLate() && process.cpuUsage(start).user > microseconds,
     })
     // The phase knows by itself if it did not get to its final reads.
@@ -118,17 +118,17 @@ const prefixes = new RegExp(`${ownPrefix}[\\da-f]+-`, "g")
 const abbreviate = (text: string): string => printable(text.replaceAll(prefixes, "…"))
 
 /**
- * Turns a violation into a divergence. `promise` is the violated property, `operation` has the impossible response, and
+ * Turns a violation into a divergence. `operation` has the impossible response, and
  * `matters` has the operations that conflict with it.
  */
 function describeViolation(
-  { promise, operation, matters, allowed }: HistoryViolation,
+  { property, operation, matters, allowed }: HistoryViolation,
   { rules }: LiveProperties,
 ): readonly Found[] {
   // The one consumer with final polls follows a final fetch. If it stops early, it has skipped the rest.
-  const name = promise?.name === "consumers-reach-the-end" ? "polls-skip-nothing" : promise?.name
+  const name = property === "consumers-reach-the-end" ? "polls-skip-nothing" : property
   // The last rule is the widest.
-  const rule = rules[name ?? ""] ?? Object.values(rules).at(-1)
+  const rule = rules[name] ?? Object.values(rules).at(-1)
   const before = matters.filter(({ lines }) => lines[0] !== operation.lines[0])
   const lineOf = ({ process, request, answer }: ToldOperation) => ({
     request: abbreviate(`client ${process} ${request}`),

@@ -2,29 +2,30 @@
 
 import { stringify } from "yaml"
 import * as z from "zod"
+import { formatName } from "../../../formats/stored/formats.ts"
+import { readFormatNumber } from "../../../formats/stored/open.ts"
 import { readText } from "../../../support/file.ts"
 import { escapeControlCharacters } from "../../../support/printable.ts"
-import { inputError } from "../../../support/problem.ts"
+import { type DataPath, inputError } from "../../../support/problem.ts"
 import { checkDocument, partAt } from "../../../support/validate.ts"
 import { parseText, type SpecDocument } from "../../../support/yaml/document.ts"
 import type { LiveSystem } from "../catalog.ts"
-import { sortDivergences, titles } from "../messages/sentences.ts"
+import { titles } from "../messages/sentences.ts"
 import type { SavedCase } from "../options.ts"
 import type { Divergence, TestReport } from "../report.ts"
+import { listDivergences } from "../verdict.ts"
 import { caseSchema, idSchema } from "./schemas.ts"
-
-const format = "quorate-cases/1"
 
 /** The report of a server that violates every rule is smaller. */
 export const bytesMax = 4 * 1024 * 1024
 
 /** The divergences of a test as YAML. The requests stand in comments, because only the calls are read again. */
 export function formatCases(report: TestReport): string {
-  const cases = sortDivergences(report).flatMap((one) => ["", ...formatCase(one, report).map((line) => `  ${line}`)])
+  const cases = listDivergences(report).flatMap((one) => ["", ...formatCase(one, report).map((line) => `  ${line}`)])
   return [
     "# To run these cases again: quorate test URL --replay FILE",
     "# To accept them:           quorate test URL --known FILE",
-    `format: ${format}`,
+    `format: ${formatName("cases")}`,
     `system: ${report.system}`,
     cases.length === 0 ? "divergences: []" : "divergences:",
     ...cases,
@@ -59,23 +60,33 @@ const comment = (text: string): string =>
 export function readCases(file: string, system: LiveSystem): readonly SavedCase[] {
   const document = parseText(readText(file, bytesMax), file)
   const schema = caseSchema(system)
-  const cases = readIds(document, system).flatMap((_, index) => {
-    const at = ["divergences", index]
-    return partAt(document.data, [...at, "calls"]) === undefined ? [] : [checkDocument(document, schema, { at })]
-  })
+  const cases = readEntries(document, system).flatMap(({ at }) =>
+    partAt(document.data, [...at, "calls"]) === undefined ? [] : [checkDocument(document, schema, { at })],
+  )
   if (cases.length > 0) return cases
   const says = "expected a divergence with calls, found none. So there is nothing to replay"
-  throw inputError("BAD_SPEC", file, [{ ...document.place(["divergences"], "key"), says }])
+  throw inputError("BAD_SPEC", file, [{ ...document.place(listKeys(document).slice(0, 1), "key"), says }])
 }
 
-/** The ids of the divergences in saved cases or in a report. */
-export function readIds(document: SpecDocument, system: LiveSystem): readonly string[] {
-  if (partAt(document.data, ["divergences"]) === undefined) {
+/** Saved cases have one list of divergences, and a report has two. */
+const listKeys = ({ data }: SpecDocument): readonly string[] =>
+  ["divergences", "violations", "tolerated"].filter((key) => partAt(data, [key]) !== undefined)
+
+/** The divergences in saved cases or in a report, each with its id and its place. */
+export function readEntries(
+  document: SpecDocument,
+  system: LiveSystem,
+): readonly { readonly id: string; readonly at: DataPath }[] {
+  readFormatNumber(document, "cases")
+  const keys = listKeys(document)
+  if (keys.length === 0) {
     const says = "expected the cases of quorate test --save, or the output of quorate test --json, found no divergences"
     throw inputError("BAD_SPEC", document.file, [{ line: 1, column: 1, says }])
   }
   const ofUrl = z.string().refine((given) => given === system, `${system}, as in the URL`)
-  checkDocument(document, z.object({ format: z.literal(format).optional(), system: ofUrl }))
-  const divergences = z.array(z.object({ id: idSchema(system) }))
-  return checkDocument(document, z.object({ divergences })).divergences.map(({ id }) => id)
+  checkDocument(document, z.object({ system: ofUrl }))
+  const list = z.array(z.object({ id: idSchema(system) }))
+  return keys.flatMap((key) =>
+    checkDocument(document, list, { at: [key] }).map(({ id }, index) => ({ id, at: [key, index] })),
+  )
 }

@@ -3,7 +3,7 @@ import { join } from "node:path"
 import fc from "fast-check"
 import { describe, expect, test } from "vitest"
 import { fencedBlocks } from "../../../../test/helpers/markdown.ts"
-import { brokenGuarantee, nastyText, someReport } from "../../../../test/helpers/test-reports.ts"
+import { brokenGuarantee, reportWith as changeReport, nastyText } from "../../../../test/helpers/test-reports.ts"
 import { fileIn, toyRoot } from "../../../../test/helpers/toy-io.ts"
 import { callArbitrary } from "../../../oracle/strict/core/cases.ts"
 import { type CommandCall, collectCommands } from "../../../oracle/strict/core/feature.ts"
@@ -19,7 +19,7 @@ const id = "requests-are-answered/create"
 /** A report with one divergence that has these calls, and a server's worst text. */
 function reportWith(system: TestReport["system"], calls: readonly CommandCall[]): TestReport {
   const lines = [{ request: nastyText, answer: nastyText }]
-  return { ...someReport, system, divergences: [{ ...brokenGuarantee, id, lines, expected: nastyText, calls }] }
+  return changeReport({ system, divergences: [{ ...brokenGuarantee, id, lines, expected: nastyText, calls }] })
 }
 
 const someCalls = (system: TestReport["system"]): readonly CommandCall[] =>
@@ -74,6 +74,12 @@ describe("a list of known divergences", () => {
   test("may have comments, empty lines and the line ends of Windows, or nothing", () => {
     expect(read(`# ours\r\n\r\n  ${id}  # later\r\nlogs-have-no-gaps`)).toEqual([id, "logs-have-no-gaps"])
     expect(read("")).toEqual([])
+  })
+
+  test("may be a report, whose tolerated divergences count too, or one of 0.6.0", () => {
+    const [one, other] = [{ id }, { id: "logs-have-no-gaps" }]
+    for (const lists of [{ violations: [one], tolerated: [other] }, { divergences: [one, other] }])
+      expect(read(JSON.stringify({ system: "kafka", ...lists }))).toEqual([id, other.id])
   })
 
   test("names the place of a misspelt rule, and the nearest name", () => {

@@ -2,7 +2,7 @@ import { readText } from "../../../support/file.ts"
 import { inputError } from "../../../support/problem.ts"
 import { parseText } from "../../../support/yaml/document.ts"
 import type { LiveSystem } from "../catalog.ts"
-import { bytesMax, readIds } from "./cases.ts"
+import { bytesMax, readEntries } from "./cases.ts"
 import { validateId } from "./schemas.ts"
 
 /** A file that is wrong all over is not worth the time to look for what each name may have meant. */
@@ -13,7 +13,8 @@ const maxProblems = 20
  */
 export function readKnown(file: string, system: LiveSystem): readonly string[] {
   const text = readText(file, bytesMax)
-  if (/^(\{|divergences:)/m.test(text.trimStart())) return readIds(parseText(text, file), system)
+  if (/^(\{|divergences:)/m.test(text.trimStart()))
+    return readEntries(parseText(text, file), system).map(({ id }) => id)
   const entries = text
     .split(/\r\n?|\n/)
     .map((line, at) => ({ id: line.split("#", 1)[0]?.trim() ?? "", line: at + 1, column: line.search(/\S/) + 1 }))

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest"
 import { KafkaRecorder } from "../../../../test/helpers/generated/kafka-recorder.ts"
-import { historyOf, judgeHistory } from "../../../index.ts"
+import { historyOf } from "../../../index.ts"
+import { checkResponses } from "../../../oracle/history/judge-history.ts"
 import { generateCalls } from "../../../oracle/strict/core/cases.ts"
 import { checkResponse, type ExchangeSteps } from "../../../oracle/strict/core/exchange.ts"
 import { collectCommands, type StrictCommand } from "../../../oracle/strict/core/feature.ts"
@@ -51,8 +52,8 @@ function imagined(commands: Commands, seed: number): { lines: readonly ExchangeF
 }
 
 function outcomeOf(lines: readonly ExchangeFields[]): string {
-  const { verdict, violation } = judgeHistory(historyOf(JSON.parse(JSON.stringify(lines))))
-  return violation?.promise?.name ?? verdict
+  const { verdict, violation } = checkResponses(historyOf(JSON.parse(JSON.stringify(lines))))
+  return violation?.property ?? verdict
 }
 
 const seeds = (count: number): readonly number[] => Array.from({ length: count }, (_, at) => at + 1)
@@ -60,7 +61,7 @@ const seeds = (count: number): readonly number[] => Array.from({ length: count }
 test.each([...suites, { name: "all features", commands: all }])(
   "$name: the judge allows all that the strict model allows",
   ({ commands }) => {
-    for (const seed of seeds(48)) expect(outcomeOf(imagined(commands, seed).lines), `seed ${seed}`).toBe("allowed")
+    for (const seed of seeds(48)) expect(outcomeOf(imagined(commands, seed).lines), `seed ${seed}`).toBe("passed")
   },
 )
 

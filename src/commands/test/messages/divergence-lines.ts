@@ -1,22 +1,21 @@
 import { formatCount } from "../../../support/text.ts"
 import type { Divergence, DivergenceLine, TestReport } from "../report.ts"
-import { describeRepeatRate, failsTest, formatRuleKind, titles } from "./sentences.ts"
+import { failsTest } from "../verdict.ts"
+import { describeRepeatRate, formatRuleKind, titles } from "./sentences.ts"
 import { type ReportStyle, wrapParagraph } from "./style.ts"
 
 /** A case that could not be shrunk has more requests than anybody reads. The last ones say most. */
 const maxShown = 12
 
-export const markOf = (divergence: Divergence): string => (failsTest(divergence) ? "✗" : "≠")
+export const markDivergence = (report: TestReport, divergence: Divergence): string =>
+  failsTest(report, divergence) ? "✗" : "≠"
 
 /** The rule, the requests that violate it, and the right response. */
-export function formatDivergence(
-  divergence: Divergence,
-  system: TestReport["system"],
-  style: ReportStyle,
-): readonly string[] {
+export function formatDivergence(divergence: Divergence, report: TestReport, style: ReportStyle): readonly string[] {
+  const { system } = report
   const { id, rule, feature } = divergence
   const { strong, faint, bad } = style.paint
-  const mark = markOf(divergence)
+  const mark = markDivergence(report, divergence)
   const rate = describeRepeatRate(divergence)
   const head = wrapParagraph(`${id} (${feature}, ${formatRuleKind(rule, system)})`, style, `${mark} `, "  ")
   return [

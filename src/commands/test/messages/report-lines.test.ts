@@ -1,18 +1,23 @@
 import { stripVTControlCharacters } from "node:util"
 import { expect, test } from "vitest"
-import { brokenGuarantee, difference, nastyReport, someReport } from "../../../../test/helpers/test-reports.ts"
+import {
+  brokenGuarantee,
+  difference,
+  nastyReport,
+  type ReportChanges,
+  reportWith,
+} from "../../../../test/helpers/test-reports.ts"
 import { colours } from "../../../../test/helpers/toy-io.ts"
 import { formatBuild } from "../../../support/build-id.ts"
-import type { TestReport } from "../report.ts"
 import { formatReport } from "./report-lines.ts"
 import type { TestReportView } from "./sentences.ts"
 import { plainStyle, type ReportStyle } from "./style.ts"
 
 const printed = (
-  changes: Partial<TestReport>,
+  changes: ReportChanges,
   style: Partial<ReportStyle> = {},
   options: Partial<TestReportView> = {},
-): string => formatReport({ report: { ...someReport, ...changes }, ...options }, { ...plainStyle, ...style }).join("\n")
+): string => formatReport({ report: reportWith(changes), ...options }, { ...plainStyle, ...style }).join("\n")
 
 test("a report has the verdict, the features, what was not checked, and broken guarantees before conventions", () => {
   expect(printed({}, { width: 80 })).toBe(`✗ violated: kafka://localhost:9092 violates 1 guarantee and 1 convention
@@ -59,7 +64,7 @@ test.each([50, 80, 120])("lines fit %i columns, and colours change no text", (wi
 
 test("a known divergence takes one line, and one that did not show is named", () => {
   const divergences = [{ ...brokenGuarantee, isKnown: true }, difference]
-  const text = printed({ verdict: "passed", divergences, notSeen: ["one-leader"] })
+  const text = printed({ divergences, notSeen: ["one-leader"] })
   expect(text).toMatch(/^✓ passed: \S+ violates no guarantee and 1 convention apart from 1 known divergence\n/)
   expect(text).toMatch(/≠ diverges .* 1 convention, 1 known\n/)
   expect(text).toContain("\n  Known, but not seen: one-leader\n")
@@ -67,8 +72,14 @@ test("a known divergence takes one line, and one that did not show is named", ()
   expect(text).not.toContain("read_committed")
 })
 
+test("a pass has no ✗ and no ?, even in the list of rules", () => {
+  const text = printed({ divergences: [{ ...brokenGuarantee, isKnown: true }] }, { isVerbose: true })
+  expect(text).toContain("≠ aborted-stay-hidden")
+  expect(text).not.toMatch(/[✗?]/)
+})
+
 test("a test that stopped says why, and names what it has left behind", () => {
-  const text = printed({ verdict: "undecided", stoppedBy: "server", divergences: [], leftovers: ["quorate-test-1"] })
+  const text = printed({ stoppedBy: "server", divergences: [], leftovers: ["quorate-test-1"] })
   expect(text).toMatch(/^\? undecided: \S+ violates no rule so far, but the test did not finish\n/)
   expect(text).toContain("It may have crashed.")
   expect(text).toContain("Could not be removed from the server: quorate-test-1")

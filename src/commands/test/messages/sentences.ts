@@ -5,6 +5,7 @@ import { formatBuild } from "../../../support/build-id.ts"
 import { formatCount, formatList, formatNumber } from "../../../support/text.ts"
 import type { TestOptions } from "../options.ts"
 import type { Divergence, FeatureResult, TestReport, VersionUse } from "../report.ts"
+import { listDivergences } from "../verdict.ts"
 
 /** A report, and the options that say which of its parts matter. */
 export interface TestReportView extends Pick<TestOptions, "features" | "replay"> {
@@ -13,21 +14,8 @@ export interface TestReportView extends Pick<TestOptions, "features" | "replay">
 
 export const titles = { kafka: "Kafka", zookeeper: "ZooKeeper" } as const
 
-export const verdictMarks = { passed: "✓", violated: "✗", undecided: "?", unreached: "?" } as const
-
 export const formatRuleKind = ({ kind }: StrictRule, system: TestReport["system"]): string =>
   kind === "guarantee" ? kind : `as ${titles[system]} does it`
-
-export const failsTest = ({ rule, isKnown }: Divergence): boolean => rule.kind === "guarantee" && !isKnown
-
-/** Violated guarantees first, then conventions, then all known divergences. */
-export function sortDivergences({ divergences }: TestReport): readonly Divergence[] {
-  const rank = (one: Divergence): number => {
-    if (one.isKnown) return 2
-    return failsTest(one) ? 0 : 1
-  }
-  return divergences.toSorted((a, b) => rank(a) - rank(b))
-}
 
 /** "2 guarantees" and "1 convention", as far as new divergences break any. */
 function describeViolatedRules(divergences: readonly Divergence[]): readonly string[] {
@@ -39,21 +27,21 @@ function describeViolatedRules(divergences: readonly Divergence[]): readonly str
 
 const countKnown = (divergences: readonly Divergence[]): number => divergences.filter(({ isKnown }) => isKnown).length
 
-const limits = {
-  passed: "",
-  violated: "",
+const limits: Partial<Record<TestReport["verdict"], string>> = {
   undecided: " so far, but the test did not finish",
   unreached: " so far, but some features were not checked",
-} as const
+}
 
 /** What follows the verdict. */
-export function describeVerdict({ url, verdict, divergences }: TestReport): string {
+export function describeVerdict(report: TestReport): string {
+  const { url, verdict } = report
+  const divergences = listDivergences(report)
   const broken = formatList(describeViolatedRules(divergences))
   const known = countKnown(divergences)
   let found = broken
-  if (!divergences.some(failsTest)) found = broken === "" ? "no rule" : `no guarantee and ${broken}`
+  if (verdict !== "violated") found = broken === "" ? "no rule" : `no guarantee and ${broken}`
   const apart = known === 0 ? "" : ` apart from ${formatCount(known, "known divergence")}`
-  return `${url} violates ${found}${apart}${limits[verdict]}`
+  return `${url} violates ${found}${apart}${limits[verdict] ?? ""}`
 }
 
 export const countCheckedRules = ({ rules }: FeatureResult): number => rules.filter(({ checks }) => checks > 0).length
@@ -73,7 +61,7 @@ export function describeCoverage({ report, replay }: TestReportView): string {
   return `Checked ${checked} of ${all} rules on ${server}: ${work}, ${formatCount(requests, "request")}, ${time} s`
 }
 
-const isAsked = ({ features, replay }: TestReportView, { name }: FeatureResult): boolean =>
+export const isAsked = ({ features, replay }: TestReportView, { name }: FeatureResult): boolean =>
   replay === undefined && (features?.includes(name) ?? true)
 
 /** The features that the user chose, and others that were checked on the way. */
@@ -83,8 +71,8 @@ export const selectShownFeatures = (tested: TestReportView): readonly FeatureRes
   )
 
 /** What a feature lacks, or which divergences it has. */
-export function describeFeature({ name, status, reason }: FeatureResult, { divergences }: TestReport): string {
-  const own = divergences.filter(({ feature }) => feature === name)
+export function describeFeature({ name, status, reason }: FeatureResult, report: TestReport): string {
+  const own = listDivergences(report).filter(({ feature }) => feature === name)
   const known = countKnown(own)
   const why = status === "not offered" ? `lacks ${reason}` : reason
   return [...describeViolatedRules(own), known > 0 && `${known} known`, why].filter(Boolean).join(", ")
@@ -96,12 +84,6 @@ export function describeRepeatRate({ repeats, calls }: Divergence): string | und
   return `Intermittent: ${repeats.shown} of ${formatCount(repeats.tries, "repeat")} reproduced it.`
 }
 
-const stops = {
-  budget: "The time budget ran out. A longer budget checks more.",
-  interrupt: "The test was interrupted.",
-  server: "The server stopped responding, so the test ended early. It may have crashed.",
-} as const
-
 /** What limits the verdict, and what the test has left behind. */
 export function listRemarks(tested: TestReportView): readonly string[] {
   const { stoppedBy, features, versions, notSeen, leftovers, notes } = tested.report
@@ -111,7 +93,7 @@ export function listRemarks(tested: TestReportView): readonly string[] {
   const naming = (label: string, names: readonly string[]): readonly string[] =>
     names.length === 0 ? [] : [`${label}: ${names.join(", ")}`]
   return [
-    ...(stoppedBy === undefined ? [] : [stops[stoppedBy]]),
+    ...(stoppedBy === "budget" ? ["The time budget ran out. A longer budget checks more."] : []),
     ...naming("Never checked", unchecked),
     ...(versions.length === 0 || tested.replay !== undefined ? [] : [describeVersions(versions)]),
     ...naming(tested.replay === undefined ? "Known, but not seen" : "Not reproduced", notSeen),

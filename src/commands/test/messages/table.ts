@@ -2,11 +2,11 @@
 
 import { alignColumns, widest } from "../../../support/columns.ts"
 import { formatNumber } from "../../../support/text.ts"
-import type { FeatureResult, RuleResult } from "../report.ts"
+import type { FeatureResult, RuleResult, TestReport } from "../report.ts"
 import {
   countCheckedRules,
   describeFeature,
-  failsTest,
+  isAsked,
   selectShownFeatures,
   sum,
   type TestReportView,
@@ -15,7 +15,8 @@ import { type ReportStyle, wrapParagraph } from "./style.ts"
 
 export const featureHeads = ["Feature", "Result", "Rules", "Checks"] as const
 
-const marks = { passed: "✓", diverges: "≠", "not offered": "–", "not checked": "?" } as const
+const skipped = "–"
+const marks = { passed: "✓", diverges: "≠", "not offered": skipped, "not checked": "?" } as const
 
 /** A row of the table. */
 export interface FeatureRow {
@@ -29,16 +30,13 @@ export function createFeatureRows(tested: TestReportView): readonly FeatureRow[]
   const { report } = tested
   return selectShownFeatures(tested).map((feature) => {
     const { name, status, rules } = feature
-    const isBad = report.divergences.some((one) => one.feature === name && failsTest(one))
+    const isBad = report.violations.some((one) => one.feature === name)
+    // Only a feature that the user has asked for can withdraw a pass.
+    const mark = status === "not checked" && !isAsked(tested, feature) ? skipped : marks[status]
     const checks = formatNumber(sum(rules.map((one) => one.checks)))
     return {
       feature,
-      cells: [
-        name,
-        `${isBad ? "✗" : marks[status]} ${status}`,
-        `${countCheckedRules(feature)} of ${rules.length}`,
-        checks,
-      ],
+      cells: [name, `${isBad ? "✗" : mark} ${status}`, `${countCheckedRules(feature)} of ${rules.length}`, checks],
       remark: describeFeature(feature, report),
       isBad,
     }
@@ -72,9 +70,10 @@ function withRemark(row: string, remark: string, style: ReportStyle): readonly s
   return [row, ...wrapParagraph(remark, style, "      ").map(style.paint.faint)]
 }
 
-export function ruleMark({ kind, checks, failures }: RuleResult): string {
-  if (failures > 0) return kind === "guarantee" ? "✗" : marks.diverges
-  return checks > 0 ? marks.passed : marks["not checked"]
+export function ruleMark({ name, checks, failures }: RuleResult, { violations }: TestReport): string {
+  if (violations.some(({ property }) => property === name)) return "✗"
+  if (failures > 0) return marks.diverges
+  return checks > 0 ? marks.passed : skipped
 }
 
 /** Each rule, and how many responses were compared with it. */
@@ -84,7 +83,7 @@ export function formatRules(tested: TestReportView, { paint }: ReportStyle): rea
     ...rules.map((rule) => [
       formatNumber(rule.checks),
       rule.failures === 0 ? "" : formatNumber(rule.failures),
-      `${ruleMark(rule)} ${rule.name}`,
+      `${ruleMark(rule, tested.report)} ${rule.name}`,
     ]),
   ])
   return alignColumns([["  Checks", "Wrong", "Rule"].map(paint.faint), ...rows], { right: 2 })

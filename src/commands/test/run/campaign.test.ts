@@ -1,7 +1,8 @@
 import { expect, test } from "vitest"
 import { counterServer, counters } from "../../../../test/helpers/toys/toy-counters.ts"
+import { decideTest } from "../verdict.ts"
 import { TestCampaign } from "./campaign.ts"
-import { createResults, decideVerdict, listNotes } from "./results.ts"
+import { createResults, listNotes } from "./results.ts"
 
 async function explore(server = counterServer(), plan = {}) {
   const usual = { seed: 1, runs: 40, budget: Infinity, lagTimeout: 60_000, parallel: 4, shouldStop: () => false }
@@ -16,7 +17,7 @@ test("a right server passes, each rule is counted, and each run cleans up", asyn
   const server = counterServer()
   const search = await explore(server)
   const results = createResults(counters.features, { offer: undefined }, search, [])
-  expect([search.tally.runs, server.open.size, decideVerdict(results, ["counters"], false)]).toEqual([40, 0, "passed"])
+  expect([search.tally.runs, server.open.size, decideTest(results, ["counters"]).verdict]).toEqual([40, 0, "passed"])
   const counts = results.features.flatMap(({ rules }) => rules.map(({ checks }) => checks))
   expect(counts.reduce((a, b) => a + b)).toBe(search.tally.requests)
   expect(Math.min(...counts)).toBeGreaterThan(50)
@@ -49,7 +50,7 @@ test("a write that always goes wrong is left out, and hides no read", async () =
   const search = await explore(counterServer((f, value) => (f === "peek" ? value : value + 1)))
   expect([[...search.findings.keys()].sort(), search.tally.spoilers]).toEqual([["adds", "reads"], ["add"]])
   const results = (known: string[]) => createResults(counters.features, { offer: undefined }, search, known)
-  expect([["adds"], ["adds", "reads"]].map((known) => decideVerdict(results(known), [], false))).toEqual([
+  expect([["adds"], ["adds", "reads"]].map((known) => decideTest(results(known), []).verdict)).toEqual([
     "violated",
     "passed",
   ])
@@ -103,7 +104,7 @@ test("an interrupt leaves the verdict open, and nothing behind", async () => {
     ...createResults(counters.features, { offer: undefined }, search, []),
     stoppedBy: "interrupt" as const,
   }
-  expect([search.stoppedBy, server.open.size, decideVerdict(results, [], false)]).toEqual(["interrupt", 0, "undecided"])
+  expect([search.stoppedBy, server.open.size, decideTest(results, []).verdict]).toEqual(["interrupt", 0, "undecided"])
   expect(requests).toBeLessThan(40)
 })
 
@@ -118,8 +119,5 @@ test("a bug of ours is thrown after all runs have cleaned up", async () => {
 
 test("a feature that no run has checked gives no pass", async () => {
   const results = createResults(counters.features, { offer: undefined }, await explore(undefined, { runs: 0 }), [])
-  expect([results.features[0]?.status, decideVerdict(results, ["counters"], false)]).toEqual([
-    "not checked",
-    "unreached",
-  ])
+  expect([results.features[0]?.status, decideTest(results, ["counters"]).verdict]).toEqual(["not checked", "unreached"])
 })

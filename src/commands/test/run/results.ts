@@ -1,9 +1,10 @@
-// Turns the counts and divergences of the first phase into the rows, the notes and the verdict of the report.
+// Turns the counts and divergences of the first phase into the rows and the notes of the report.
 
 import type { StrictFeature } from "../../../oracle/strict/core/feature.ts"
 import { formatCount } from "../../../support/text.ts"
-import type { Divergence, FeatureResult, RuleResult, TestReport } from "../report.ts"
+import type { Divergence, FeatureResult, RuleResult } from "../report.ts"
 import type { TestedServer } from "../server.ts"
+import type { PhaseResults } from "../verdict.ts"
 import type { TestCampaign } from "./campaign.ts"
 import type { BlockedRequests } from "./tally.ts"
 
@@ -15,7 +16,7 @@ export function createResults(
   server: Pick<TestedServer, "offer" | "blockers">,
   { tally, findings }: TestCampaign,
   known: readonly string[],
-): Pick<TestReport, "features" | "divergences"> {
+): PhaseResults {
   const divergences = rows.flatMap(({ name: feature, rules }) =>
     [...findings.values()]
       .filter(({ rule }) => rule.name in rules)
@@ -65,17 +66,13 @@ function findBlocker(all: readonly RuleResult[], blockers: readonly BlockedReque
 }
 
 /** What a reader must know about the runs. Saved cases run as they are, so a replay shrinks nothing. */
-export function listNotes(
-  { tally, findings, suspects, skipped, blocked }: TestCampaign,
-  isReplay: boolean,
-): readonly string[] {
+export function listNotes({ tally, findings, suspects, skipped }: TestCampaign, isReplay: boolean): readonly string[] {
   const long = [...findings.values()].filter(({ isShrunk }) => !isReplay && isShrunk !== true).map(({ id }) => id)
   const open = [...new Set(suspects)].map((request) => `"${request}"`)
   return [
     ...[...tally.blockers.values()].map(
       ({ requests, reason }) => `Skipped ${formatCount(requests, "request")}: ${reason}`,
     ),
-    blocked.size > 0 && `So these cases did not run in full: ${[...blocked].join(", ")}`,
     skipped.length > 0 && `Not run, because the server does not offer a feature that they need: ${skipped.join(", ")}`,
     tally.deadVersions.length > 0 &&
       `Later runs avoided versions that got no response: ${tally.deadVersions.join(", ")}`,
@@ -84,16 +81,4 @@ export function listNotes(
     suspects.length > 1 &&
       `Any of these requests may have stopped the server, and --parallel 1 shows which: ${open.join(", ")}`,
   ].filter((note) => note !== false)
-}
-
-export function decideVerdict(
-  { features, divergences, stoppedBy }: Pick<TestReport, "features" | "divergences" | "stoppedBy">,
-  wanted: readonly string[],
-  isUndecided = false,
-): TestReport["verdict"] {
-  if (divergences.some(({ rule, isKnown }) => rule.kind === "guarantee" && !isKnown)) return "violated"
-  if (isUndecided || stoppedBy === "interrupt" || stoppedBy === "server") return "undecided"
-  const isUnchecked = ({ name, status }: FeatureResult): boolean => status === "not checked" && wanted.includes(name)
-  const hasChecked = features.some(({ rules }) => rules.some(({ checks }) => checks > 0))
-  return features.some(isUnchecked) || !hasChecked ? "unreached" : "passed"
 }

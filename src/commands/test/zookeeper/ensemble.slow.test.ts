@@ -64,7 +64,7 @@ test("an address at which nobody listens, or nobody greets, is named", async () 
 test("requests at which a server closes the connection are not offered, and no run sends them", async () => {
   const { url } = await start("closes at newer requests")
   const report = await testServer(url, { features: ["nodes", "create2", "sessions", "resumed-watches"], runs: 4 })
-  expect(report).toMatchObject({ verdict: "passed", divergences: [] })
+  expect(report).toMatchObject({ verdict: "passed", violations: [], tolerated: [] })
   const lacking = report.features.filter(({ status }) => status === "not offered").map(({ reason }) => reason)
   expect(lacking).toEqual(["create2", "addWatch", "setWatches"])
   expect(report.versions.map(({ offered }) => offered)).toEqual([
@@ -84,7 +84,7 @@ const unanswered: [FakeServerBug, TestOptions, string, RegExp][] = [
 
 test.each(unanswered)("a server that %s gives a finding", async (flaw, options, f, answer) => {
   const { url } = await start(flaw)
-  const { verdict, divergences } = await testServer(url, options)
+  const { verdict, violations: divergences } = await testServer(url, options)
   expect([verdict, ...divergences.map(({ id }) => id)]).toEqual(["violated", `requests-are-answered/${f}`])
   expect(divergences[0]?.lines.at(-1)?.answer).toMatch(answer)
 })

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest"
 import { generateAllowedHistory } from "../../../../test/helpers/generated/imagined-zookeeper.ts"
-import { historyOf, judgeHistory } from "../../../index.ts"
+import { historyOf } from "../../../index.ts"
+import { checkResponses } from "../../../oracle/history/judge-history.ts"
 import { collectCommands } from "../../../oracle/strict/core/feature.ts"
 import type { ExchangeFields } from "../../../oracle/strict/core/pattern.ts"
 import { zooKeeperModel } from "../../../oracle/strict/zookeeper/index.ts"
@@ -19,11 +20,11 @@ const suites = [
 ]
 
 const verdictOf = (lines: readonly ExchangeFields[]): string =>
-  judgeHistory(historyOf(JSON.parse(JSON.stringify(lines)))).verdict
+  checkResponses(historyOf(JSON.parse(JSON.stringify(lines)))).verdict
 
 test.each(suites)("$name: the judge allows all that the strict model allows", ({ commands }) => {
   for (let seed = 1; seed <= 30; seed += 1)
-    expect(verdictOf(generateAllowedHistory(commands, seed)), `seed ${seed}`).toBe("allowed")
+    expect(verdictOf(generateAllowedHistory(commands, seed)), `seed ${seed}`).toBe("passed")
 })
 
 test.each<[string, (line: ExchangeFields) => ExchangeFields | false]>([

@@ -20,7 +20,7 @@ import { type ComposeLayer, type ComposeValue, valueAt, valuesAt } from "./layer
 import { ComposeModel, createScope, hasImage, isFormat1 } from "./model.ts"
 import { mergeDeclarations } from "./mounts.ts"
 import { readNetwork } from "./network.ts"
-import { type ComposeService, readServer } from "./service.ts"
+import { type ComposeService, readServer, readSetup } from "./service.ts"
 
 /** A document of a Compose file. `folder` is where the files that it names are looked for. */
 interface ComposeFile {
@@ -93,8 +93,11 @@ export function readComposeProject(
     const starts = isActive && replicasOf(layers)?.value !== "0"
     const server = starts ? readServer(service, declared, disk) : undefined
     if (!starts && mayBeServer(() => readServer(service, declared, disk))) inactive.push(service)
+    const setup = starts ? readSetup(service, declared, disk) : { topics: [], notes: [] }
+    topics.push(...setup.topics)
+    notes.push(...setup.notes)
     if (server === undefined) {
-      unused.push({ kind: "service", name, file, line })
+      if (setup.topics.length === 0) unused.push({ kind: "service", name, file, line })
       const product = starts ? detectCompatibleProduct(valueAt(layers, "image")?.value ?? "") : undefined
       if (product !== undefined)
         notes.push({ file, line, says: `${product} is not Kafka and replicates differently, so it is ignored` })

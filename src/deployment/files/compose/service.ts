@@ -2,6 +2,7 @@
 
 import { parseImage } from "../../../formats/spec/images.ts"
 import { type Container, type ContainerServer, notesOf, readContainer } from "../containers/container.ts"
+import { readTopicSetup, type TopicSetup } from "../containers/setup-commands.ts"
 import { splitWords } from "../containers/shell.ts"
 import { newInputError } from "../input-error.ts"
 import { type InputLocation, type InputNote, locationOf } from "../setting.ts"
@@ -17,16 +18,11 @@ export interface ComposeService extends InputLocation {
   readonly layers: readonly ComposeLayer[]
 }
 
-/**
- * The server that a service runs, if any. It is ephemeral only with its data in memory, because a restart keeps a
- * container's disk. `storage` names the volume and the path of its data, so that the caller can find two ZooKeeper
- * servers that share one data folder.
- */
-export function readServer(
+function describeContainer(
   { name, file, line, layers }: ComposeService,
   declared: ComposeDeclarations,
   disk: ProjectFiles,
-): (ContainerServer & { readonly ephemeral?: InputLocation; readonly storage?: string }) | undefined {
+) {
   const built = readDockerfile(layers, disk)
   const { variables, missing } = readVariables(layers, disk)
   const mounts = new Map(
@@ -34,7 +30,7 @@ export function readServer(
   )
   const image = imageOf(layers, built)
   const entrypoint = wordsAt(layers, "entrypoint")
-  const found = readContainer({
+  const container: Container = {
     name,
     file,
     line,
@@ -45,7 +41,27 @@ export function readServer(
     variables: [...(built?.variables.values() ?? []), ...variables],
     mounted: [...mounts.keys()],
     fileAt: (path) => fileAt(mounts, path, disk),
-  })
+  }
+  return { container, built, missing, mounts }
+}
+
+/** The topics that the command of a service creates. */
+export const readSetup = (service: ComposeService, declared: ComposeDeclarations, disk: ProjectFiles): TopicSetup =>
+  readTopicSetup(describeContainer(service, declared, disk).container)
+
+/**
+ * The server that a service runs, if any. It is ephemeral only with its data in memory, because a restart keeps a
+ * container's disk. `storage` names the volume and the path of its data, so that the caller can find two ZooKeeper
+ * servers that share one data folder.
+ */
+export function readServer(
+  service: ComposeService,
+  declared: ComposeDeclarations,
+  disk: ProjectFiles,
+): (ContainerServer & { readonly ephemeral?: InputLocation; readonly storage?: string }) | undefined {
+  const { name, layers } = service
+  const { container, built, missing, mounts } = describeContainer(service, declared, disk)
+  const found = readContainer(container)
   if (found === undefined) return undefined
   const hasMode = found.settings.some(
     ({ name, suppliedBy }) => /^(process\.roles|zookeeper\.connect)$/.test(name) && !suppliedBy,

@@ -193,13 +193,14 @@ function readCreatedTopics(reader: ContainerReader): readonly ConfiguredTopic[] 
     .flatMap((part) => part.split(/\s+/))
     .filter((item) => item !== "")
   const topics = items.flatMap((item) => {
-    const [, name, value, policy] = /^([^:]+):[^:]+:([1-9]\d*)(?::([^:]*)|$)/.exec(item) ?? []
+    const [, name, count, value, policy] = /^([^:]+):([^:]+):([1-9]\d*)(?::([^:]*)|$)/.exec(item) ?? []
     if (name === undefined || value === undefined) return []
     const source = { written, file, line }
     return {
       name,
       file,
       line,
+      ...(Number(count) > 0 && { partitionCount: Number(count) }),
       replicationFactor: { name: "replication.factor", value, ...source },
       ...(policy && { cleanupPolicy: { name: "cleanup.policy", value: policy, ...source } }),
     }

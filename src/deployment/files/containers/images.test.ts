@@ -5,7 +5,7 @@ import {
   threeReplicas,
   withZooKeeper,
 } from "../../../../test/helpers/survive/operator-files.ts"
-import { decideDefaultRequirement } from "../../../commands/survive/verdict.ts"
+import { listCheckedVerdicts } from "../../../commands/survive/verdict.ts"
 import { findImageRelease } from "../../../formats/spec/images.ts"
 
 describe("the version in an image's tag", () => {
@@ -65,5 +65,5 @@ test.each([
   ["confluentinc/cp-kafka:7.9.0", true],
 ])("%s with ZooKeeper gets a ✓: %s", (image, isMet) => {
   const services = withZooKeeper(3, threeReplicas, image)
-  expect(decideDefaultRequirement(interpretOne([JSON.stringify({ services })])).isMet).toBe(isMet)
+  expect(listCheckedVerdicts(interpretOne([JSON.stringify({ services })]), [])[0]?.isMet).toBe(isMet)
 })

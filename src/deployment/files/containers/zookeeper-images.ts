@@ -28,11 +28,12 @@ function expandList(
   })
 }
 
-/** The timeouts, which all images take from variables with their own prefix. */
+/** The timeouts and limits, which all images take from variables with their own prefix. */
 const readTimeouts = (reader: ContainerReader, prefix: string): readonly DraftSetting[] => [
   ...reader.from("tickTime", `${prefix}_TICK_TIME`),
   ...reader.from("initLimit", `${prefix}_INIT_LIMIT`),
   ...reader.from("syncLimit", `${prefix}_SYNC_LIMIT`),
+  ...reader.from("maxClientCnxns", `${prefix}_MAX_CLIENT_CNXNS`),
 ]
 
 /** Links and Services set variables of the same names to a URL. */
@@ -73,6 +74,8 @@ const confluent = (reader: ContainerReader): readonly DraftSetting[] => [
   ...reader.from("myid", "ZOOKEEPER_SERVER_ID"),
   ...reader.from("clientPort", "ZOOKEEPER_CLIENT_PORT"),
   ...readTimeouts(reader, "ZOOKEEPER"),
+  ...reader.from("minSessionTimeout", "ZOOKEEPER_MIN_SESSION_TIMEOUT"),
+  ...reader.from("maxSessionTimeout", "ZOOKEEPER_MAX_SESSION_TIMEOUT"),
 ]
 
 function numberServer(item: string, number: number): string {

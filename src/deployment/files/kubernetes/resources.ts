@@ -11,7 +11,7 @@ import { readKoperator } from "./koperator.ts"
 import { deduplicateNotes } from "./parts.ts"
 import { readStrimzi } from "./strimzi-clusters.ts"
 import { readTopicResource, type TopicResource, withClusters } from "./topics.ts"
-import { isOfOperator, podSpecOf, readWorkloads, workloadTypes } from "./workloads.ts"
+import { isOfOperator, podSpecOf, readSetups, readWorkloads, setupTypes } from "./workloads.ts"
 
 /** Whether a document is a resource of Kubernetes, or a list of them. */
 export const isResource = (root: YamlPart): boolean =>
@@ -50,7 +50,7 @@ export function readKubernetesResources(
   readConfluent(inventory)
   readKoperator(inventory)
   refuseWithoutOperator(inventory)
-  const created = readWorkloads(inventory)
+  const created = [...readWorkloads(inventory), ...readSetups(inventory)]
   readLoneFiles(inventory)
   const processes = withEnsembles(inventory)
   for (const resource of inventory.all) if (!inventory.taken.has(resource)) leaveOut(resource)
@@ -81,7 +81,7 @@ function* resourcesIn(root: YamlPart, outerVersion = "", outerKind = "document")
 
 function canMatter(resource: KubernetesResource): boolean {
   if (needed.has(resource.type) || ofOperators.test(resource.type)) return true
-  if (!workloadTypes.includes(resource.type)) return false
+  if (!setupTypes.includes(resource.type)) return false
   const mentions = (part: YamlPart): boolean =>
     /kafka|zoo|zk|kraft|cp-server|confluent/i.test(part.text ?? "") ||
     part.items.some(mentions) ||

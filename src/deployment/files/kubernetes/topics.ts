@@ -44,8 +44,12 @@ export function readTopic(
  */
 export function readTopicResource(resource: KubernetesResource, notes: InputNote[]): TopicResource | undefined {
   const spec = resource.root.at("spec")
+  const partitionCount = Number((spec?.at("partitions") ?? spec?.at("partitionCount"))?.text)
   const read = (type: string, [name, replicas, config]: readonly [string, string, string], reference?: YamlPart) => ({
-    topic: readTopic(spec?.at(name)?.text ?? resource.name, resource, spec?.at(replicas), spec?.at(config), notes),
+    topic: {
+      ...readTopic(spec?.at(name)?.text ?? resource.name, resource, spec?.at(replicas), spec?.at(config), notes),
+      ...(partitionCount > 0 && { partitionCount }),
+    },
     type,
     name: reference?.at("name")?.text ?? labelOf(resource, "strimzi.io/cluster"),
     namespace: reference?.at("namespace")?.text ?? resource.namespace,

@@ -1,23 +1,18 @@
 // Reads Kafka and ZooKeeper servers from Kubernetes workloads that no operator manages, such as StatefulSets.
 
 import { type ContainerImage, listImageVolumes, parseImage } from "../../../formats/spec/images.ts"
+import { readTopicSetup } from "../containers/setup-commands.ts"
 import { type ConfiguredProcess, type ConfiguredTopic, type InputLocation, locationOf } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
 import { inferIds } from "./ids.ts"
 import { type KubernetesResource, labelOf, mayShareNamespace, type ResourceInventory } from "./inventory.ts"
 import { addressesOf } from "./network.ts"
+import { Pod } from "./pod.ts"
 import { isId, noteUnappliedEdits, readServers, type WorkloadServer } from "./server.ts"
 import { assignZones } from "./zones.ts"
 
 /** The kinds of resources that have pods. */
-export const workloadTypes = [
-  "StatefulSet",
-  "Deployment",
-  "DeploymentConfig",
-  "ReplicationController",
-  "DaemonSet",
-  "Pod",
-]
+const workloadTypes = ["StatefulSet", "Deployment", "DeploymentConfig", "ReplicationController", "DaemonSet", "Pod"]
 
 /** The specification of the pods of a workload. */
 export const podSpecOf = ({ type, root }: KubernetesResource): YamlPart | undefined =>
@@ -53,6 +48,27 @@ export function readWorkloads(inventory: ResourceInventory): readonly Configured
     return contained.topics.map((topic) => ({ ...topic, ...cluster }))
   })
 }
+
+/** The kinds of resources whose containers may create topics. */
+export const setupTypes = [...workloadTypes, "Job.batch"]
+
+/** Reads the topics that the commands of Jobs and workloads create. */
+export const readSetups = (inventory: ResourceInventory): readonly ConfiguredTopic[] =>
+  setupTypes
+    .flatMap((type) => inventory.of(type))
+    .filter((one) => !isOfOperator(one))
+    .flatMap((resource) => {
+      const spec = podSpecOf(resource)
+      if (spec === undefined) return []
+      const pod = new Pod(resource, spec, resource.name, inventory)
+      return [...pod.initContainers, ...(spec.at("containers")?.items ?? [])].flatMap((part) => {
+        const { topics, notes } = readTopicSetup(pod.container(part))
+        inventory.notes.push(...notes)
+        if (topics.length + notes.length === 0) return []
+        for (const { type, name } of [resource, ...pod.volumes.opened]) inventory.take(type, name, resource)
+        return topics
+      })
+    })
 
 /**
  * Whether a workload is counted with its owner, or has ended. The name of a ReplicaSet is that of its Deployment and a

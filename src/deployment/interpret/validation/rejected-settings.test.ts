@@ -7,11 +7,12 @@ import {
   threeReplicas,
   threeServers,
 } from "../../../../test/helpers/survive/operator-files.ts"
-import { decideDefaultRequirement } from "../../../commands/survive/verdict.ts"
+import type { RequirementVerdict } from "../../../commands/survive/requirement.ts"
+import { listCheckedVerdicts } from "../../../commands/survive/verdict.ts"
 
 const zooCfg = `initLimit=5\nsyncLimit=2\ndataDir=/d\nclientPort=2181\n${[1, 2, 3].map((id) => `server.${id}=z${id}:2888:3888\n`).join("")}`
 const properties = "zookeeper.connect=a:2181,b:2181,c:2181\ndefault.replication.factor=3\n"
-const decide = (text: string) => decideDefaultRequirement(interpretOne([text]))
+const decide = (text: string) => listCheckedVerdicts(interpretOne([text]), [])[0] as RequirementVerdict
 
 test.each(["tickTime=2000 # ms", 'initLimit="5"', "syncLimit=0", "clientPort=70000", "maxClientCnxns="])(
   "ZooKeeper rejects %s",

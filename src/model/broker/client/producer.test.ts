@@ -123,3 +123,27 @@ test("a producer does not retry while the ISR is too small for its record", () =
   expect(recordsAt(back, 1, "orders-0")).toEqual([1])
   expect(back.clients.client1?.pipeline.batches).toEqual([])
 })
+
+describe("a record with other acks than those of an idempotent producer", () => {
+  const withAcks1 = ["Produce", { client: 1, partition: "orders-0", acks: "1" }] as const
+  const model = clusterWith({ producer: "idempotent", extraAcks: ["1"] })
+
+  test("needs kafka.extraAcks", () => {
+    const plain = clusterWith({ producer: "idempotent" })
+    expect([canRun(plain, plain.initial, ...withAcks1), canRun(model, model.initial, ...withAcks1)]).toEqual([
+      false,
+      true,
+    ])
+  })
+
+  test("has no sequence number, and uses up none", () => {
+    const first = runUntil(model, run(model, model.initial, withAcks1))
+    const { replicas } = runUntil(model, run(model, first, produce))
+    expect(replicas["2/orders-0"]?.log.map((entry) => entry?.producer?.sequence)).toEqual([undefined, 0])
+  })
+
+  test("is stored twice if its acknowledgement was lost", () => {
+    const state = runUntil(model, run(model, model.initial, withAcks1, appended[1], cut, lost, healed))
+    expect(recordsAt(state, 2, "orders-0")).toEqual([1, 1])
+  })
+})

@@ -5,7 +5,7 @@
  */
 import type { Draft } from "immer"
 import type { ProcessName } from "../../network/state.ts"
-import type { Kafka } from "../config.ts"
+import type { BrokerBehaviour, Kafka } from "../config.ts"
 import type { AcksSetting, ClientMessage, ProduceError } from "../messages.ts"
 import type { CachedMetadata, KafkaClientState, PartitionName, ProducerBatch, ProducerStamp } from "../state.ts"
 import { batchesOf, isPipelined } from "./pipeline.ts"
@@ -30,7 +30,9 @@ export function completeBatch(
   const batch = batches[at]
   if (batch === undefined) return
   if (error === null) {
-    for (const earlier of batches.slice(0, at)) earlier.isOvertaken = true
+    // A record without a sequence number leaves no gap behind a numbered one.
+    for (const earlier of batches.slice(0, at))
+      if (batch.stamp !== null || earlier.stamp === null) earlier.isOvertaken = true
     removeBatch(client, batch)
   } else if (error === "INVALID_PRODUCER_EPOCH") {
     removeBatch(client, batch)
@@ -80,16 +82,27 @@ function nextStamp(client: Draft<KafkaClientState>, id: ProcessName, partition: 
   return { id, epoch, sequence }
 }
 
+type AcksSettings = Pick<BrokerBehaviour, "producer" | "acks" | "extraAcks">
+
+const acksSettings = ["all", "1", "0"] as const
+
 /**
- * The acks that a producer can use in this scenario. An idempotent producer needs acks=all
+ * The acks of the configured producer, the safest first. An idempotent producer needs acks=all
  * (ProducerConfig.postProcessAndValidateIdempotenceConfigs).
  */
-export const allowedAcks = ({ behaviour }: Kafka): readonly AcksSetting[] =>
-  behaviour.producer === "idempotent"
-    ? ["all"]
-    : (["all", "1", "0"] as const).filter((acks) => behaviour.acks.includes(acks))
+export const producerAcks = ({ producer, acks }: AcksSettings): readonly AcksSetting[] =>
+  producer === "idempotent" ? ["all"] : acksSettings.filter((one) => acks.includes(one))
 
-/** A producer that retries keeps a new record as a batch. An idempotent one also numbers it. Returns what it sends. */
+/** The acks that any record can have. Those of the producer come first. */
+export const allowedAcks = (settings: AcksSettings): readonly AcksSetting[] => [
+  ...new Set([...producerAcks(settings), ...(settings.extraAcks ?? [])]),
+]
+
+/** Whether a record without a sequence number can be sent again. */
+export const retriesUnnumbered = (settings: AcksSettings): boolean =>
+  settings.producer === "retries" || (settings.producer === "idempotent" && settings.extraAcks?.includes("1") === true)
+
+/** A producer that retries keeps a new record as a batch. An idempotent one also numbers it, unless it has other acks. Returns what it sends. */
 export function addRecord(
   kafka: Kafka,
   client: Draft<KafkaClientState>,
@@ -97,7 +110,8 @@ export function addRecord(
   record: SentRecord,
 ): SentRecord {
   if (kafka.behaviour.producer === "givesUp" || record.acks === "0") return record
-  const stamp = kafka.behaviour.producer === "idempotent" ? nextStamp(client, name, record.partition) : null
+  const isNumbered = kafka.behaviour.producer === "idempotent" && record.acks === "all"
+  const stamp = isNumbered ? nextStamp(client, name, record.partition) : null
   const batch = { ...record, stamp, renumbered: false }
   client.pipeline.batches.push(batch)
   return batch

@@ -14,6 +14,8 @@ export interface SettingFacts {
   hasOwnKey(path: string): boolean
   /** Whether the release is older than this one. Without a profile, it is the latest. */
   isBefore(release: string): boolean
+  /** Whose defaults the omitted settings have. Undefined for the model's own, which stored files and the catalogue rely on. */
+  readonly omitted?: "kafka" | "recommended" | undefined
 }
 
 /** What follows from a setting together with others. */
@@ -21,9 +23,11 @@ export interface SettingOutcome {
   /** Values by path. */
   readonly set?: Readonly<Record<string, unknown>>
   readonly notes?: readonly string[]
+  /** The omitted settings whose defaults allow a harm, by Kafka's name. A note lists them. */
+  readonly weak?: Readonly<Record<string, unknown>>
 }
 
-/** A value that the user left open, and for which Kafka has another default. */
+/** A value that the user left open, and for which the model cannot use Kafka's default. */
 export interface AssumedValue {
   readonly value: unknown
   readonly inKafka: unknown

@@ -45,8 +45,8 @@ export const coordinatorBehaviour = z.strictObject({
     "What happens when a static member returns with its old id after a classic rebalance has ended without it. `refused`: UNKNOWN_MEMBER_ID.",
   ),
   replacedSync: choice(
-    { awaited: "current", forgotten: "unreleased" },
-    "Whether a stable classic group still waits for the SyncGroup of a static member that was replaced.",
+    { awaited: "current", forgotten: "unreleased", untimed: "older" },
+    "Whether a stable classic group still waits for the SyncGroup of a static member that was replaced. `untimed`: it does not, because it has no timer for SyncGroup.",
   ),
   unwrittenSuccessor: choice(
     { fenced: "current", rejoins: "unreleased" },

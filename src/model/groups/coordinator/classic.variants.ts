@@ -35,9 +35,9 @@ export const keepsGeneration = (rules: CoordinatorRules, group: ClassicGroupMeta
 export const admitsWhileCompleting = (rules: CoordinatorRules, group: ClassicGroupMetadata): boolean =>
   group.state === "CompletingRebalance" && rules.returnWhileCompleting === "answered"
 
-/** An unreleased fix, and the rule before KAFKA-9801: the group stops waiting for the SyncGroup of a replaced member. */
+/** An unreleased fix, and the rules before KAFKA-9801 and KAFKA-12890: the group stops waiting for the SyncGroup of a replaced member. */
 export function forgetReplacedSync(rules: CoordinatorRules, group: ClassicGroupMetadata, memberId: string): void {
-  if (rules.replacedSync === "forgotten" || admitsWhileCompleting(rules, group))
+  if (rules.replacedSync !== "awaited" || admitsWhileCompleting(rules, group))
     group.pendingSync = group.pendingSync.filter((id) => id !== memberId)
 }
 

@@ -22,7 +22,7 @@ import { brokerActions } from "./brokers.ts"
 import { diskFailureActions } from "./disk-failure.ts"
 import { loadSnapshot } from "./metadata.ts"
 import { assignReplicasToDirs } from "./new-disk.ts"
-import { electPeriodically } from "./periodic-election.ts"
+import { electPeriodically, rebalanceLeader } from "./periodic-election.ts"
 import { quorumActions } from "./quorum.ts"
 import { reassignPartition, removeReplica } from "./reassignment.ts"
 import { registerAgain, registerBeforeFencing } from "./registration.ts"
@@ -78,6 +78,7 @@ export const kraftActions = (kraft: Kraft, budgets: Budgets, voters: readonly Vo
     removeReplica(kraft),
     reassignPartition(kraft),
     electPeriodically(kraft),
+    ...(kraft.rebalancesLeaders ? [rebalanceLeader(kraft)] : []),
     createMissingTopic(kraft),
     electUncleanLeader(kraft),
     loadSnapshot(kraft),

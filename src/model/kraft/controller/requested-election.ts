@@ -38,3 +38,21 @@ export function withPeriodicElection(
   const decision = withElection(rules, metadata, partition, election)
   return typeof decision === "string" ? metadata : decision
 }
+
+/**
+ * The periodic check holds a preferred election for a partition that another replica leads (maybeBalancePartitionLeaders). The
+ * metadata stays the same object if nothing changes. A replaced election rule could move the leader in every check, so that the
+ * cluster never comes to rest. The check therefore leaves a partition alone if a third replica would get it.
+ */
+export function withRebalancedLeader(
+  rules: ControllerRules,
+  metadata: MetadataImage,
+  partition: PartitionName,
+): MetadataImage {
+  const leader = metadata.partitions[partition]?.leader ?? null
+  if (leader === null) return metadata
+  const decision = withElection(rules, metadata, partition, "preferred")
+  if (typeof decision === "string") return metadata
+  const after = decision.partitions[partition]
+  return after?.leader === leader || after?.leader === after?.replicas[0] ? decision : metadata
+}

@@ -96,8 +96,8 @@ export const transactionsWithZooKeeper = section
       "The protocol that the cluster offers. KIP-890 came with Kafka 4.0, which has no ZooKeeper.",
     ),
     unknownPartition: choice(
-      { skipped: "current", confirmed: "unreleased" },
-      "What a coordinator does with the marker for a partition that its broker's metadata lacks. `skipped`: it assumes that the topic was deleted. `confirmed`: it skips the marker only if the topic was deleted, and otherwise waits for the metadata.",
+      { skipped: "current", confirmed: "unreleased", completeMetadata: "older" },
+      "What a coordinator does with the marker for a partition that its broker's metadata lacks. `skipped`: it assumes that the topic was deleted. `confirmed`: it skips the marker only if the topic was deleted, and otherwise waits for the metadata. `completeMetadata`: a broker has the metadata of all partitions before it leads, so only a deleted topic is missing.",
     ),
   })
   .optional()

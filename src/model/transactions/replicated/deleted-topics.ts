@@ -74,7 +74,7 @@ export function deletedTopicActions(
 
 /** Only a cluster with ZooKeeper has this choice, because a KRaft broker has all metadata before it leads. */
 const confirmsDeletion = (rules: TransactionRules & { readonly unknownPartition?: string }): boolean =>
-  rules.unknownPartition === "confirmed"
+  rules.unknownPartition === "confirmed" || rules.unknownPartition === "completeMetadata"
 
 /** Only a cluster with KRaft has this choice (KAFKA-20734). With ZooKeeper the coordinator waits. */
 const skipsOfflinePartitions = (rules: TransactionRules & { readonly offlinePartition?: string }): boolean =>

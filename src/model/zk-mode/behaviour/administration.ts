@@ -1,4 +1,5 @@
 import * as z from "zod"
+import { autoLeaderRebalance } from "../../broker/config.ts"
 
 const setting = (about: string) => z.boolean().optional().describe(about)
 
@@ -16,7 +17,5 @@ export const administrationSettings = {
   makesRedundantWrites: setting(
     "Whether the controller also makes the writes of Kafka that change no leader and no ISR. It ends a failover by deleting /admin/preferred_replica_election, and resigns if that write is fenced. It repeats an election whose response was lost in one more leader epoch. Without them there are fewer states to search.",
   ),
-  autoLeaderRebalance: setting(
-    "auto.leader.rebalance.enable: whether the controller gives partitions back to their preferred leaders without a request.",
-  ),
+  autoLeaderRebalance,
 }

@@ -68,7 +68,7 @@ test.each([
 test("a transaction is not read before one that it has read was begun", () => {
   const [begins, ends] = operation(0, [send(1, 0, 10), other(0, 7)])
   const source = operation(2, [send(2, 0, 7), send(2, 1, 8)])
-  expect(anomalyIn([begins], source, polls(0), [ends])).toBe("allowed")
+  expect(anomalyIn([begins], source, polls(0), [ends])).toBe("passed")
   expect(anomalyIn([begins], polls(0), source, [ends])).toBe("G1c-realtime")
 })
 
@@ -84,15 +84,18 @@ test.each([
   ["a rewind after an abort", [read, polls(0), operation(1, [poll(2), send(2, 0, 7)], fail), polls(2)]],
   [
     "interleaved transactions",
-    [interleaved(operation(0, [send(1, 0, 1), send(2, 1, 1)]), operation(1, [send(1, 1, 2), send(2, 0, 2)]))],
+    [
+      interleaved(operation(0, [send(1, 0, 1), send(2, 1, 1)]), operation(1, [send(1, 1, 2), send(2, 0, 2)])),
+      operation(2, [["poll", { 1: [[0, 1]] }]]),
+    ],
   ],
   ["the offset of a transaction that may have failed", [operation(3, [send(1, 0, 99), send(2, 0, 7)], info), read]],
-])("Kafka may give %s", (_, operations) => expect(anomalyIn(...operations)).toBe("allowed"))
+])("Kafka may give %s", (_, operations) => expect(anomalyIn(...operations)).toBe("passed"))
 
 test.each([
   ["failed", "unreached", fail],
   ["may have failed", "unreached", info],
-  ["succeeded", "allowed", {}],
+  ["succeeded", "undecided", {}],
 ])("a history whose only transaction %s is %s", (_, verdict, outcome) =>
   expect(anomalyIn(operation(0, [send(1, 0, 10), send(2, 0, 7)], outcome))).toBe(verdict),
 )

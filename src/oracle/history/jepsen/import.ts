@@ -1,7 +1,14 @@
 import { formatData, formatList, isMap } from "../../../support/text.ts"
 import type { History, LeftOut } from "../read/history.ts"
+import { newSkippedOperations } from "../read/skipped.ts"
 import { importLogs } from "./logs.ts"
-import { isOfClient, type NumberedJepsenOperation, parseOperation } from "./operation.ts"
+import {
+  isOfClient,
+  type JepsenOperation,
+  type NumberedJepsenOperation,
+  parseOperation,
+  toResponse,
+} from "./operation.ts"
 import { importRegisters } from "./register-events.ts"
 import { detectRegisterShape } from "./register-shape.ts"
 
@@ -29,6 +36,7 @@ function* readClientOperations(source: History): Iterable<NumberedJepsenOperatio
 /** The same history, which lists the processes that are neither clients nor the nemesis as left out. */
 function trackOtherProcesses(file: History): History {
   const others = new Set<string>()
+  let skipped = newSkippedOperations()
   const leftOut = (): LeftOut => ({
     what: `the operations of ${formatList([...others].slice(0, 5))}${others.size > 5 ? ", among others" : ""}`,
     why: "Only numbered processes are Jepsen clients.",
@@ -36,12 +44,21 @@ function trackOtherProcesses(file: History): History {
   return {
     ...file,
     *events(isWanted) {
+      const own = newSkippedOperations()
+      skipped = own
       for (const event of file.events(isWanted)) {
-        const { data } = event
-        if (isMap(data) && !isOfClient(data) && data.process !== "nemesis") others.add(formatData(data.process))
+        const { data, number } = event
+        if (isMap(data) && !isOfClient(data) && data.process !== "nemesis") {
+          const process = formatData(data.process)
+          others.add(process)
+          // A process that injects faults has only `info`.
+          if (data.type === "invoke") own.onRequest(process, { f: String(data.f), request: number, targets: undefined })
+          else own.onResponse(process, toResponse(data as JepsenOperation), number)
+        }
         yield event
       }
     },
+    skipped: () => skipped.all(),
     leftOut: () => [...(file.leftOut?.() ?? []), ...(others.size === 0 ? [] : [leftOut()])],
   }
 }

@@ -36,7 +36,7 @@ const sent = [...sends(0, 11, 641, 0), ...sends(1, 11, 642, 1), ...sends(0, 11, 
 
 test("a queue whose consumers read what was sent is allowed", () => {
   const report = judged(edn(...sent, ...polls(2, "{11 [[0 641] [1 642]], 12 []}"), ...polls(2, "{11 [[2 643]]}")))
-  expect(report).toMatchObject({ verdict: "allowed", operations: 5, parts: 1, leftOut: [] })
+  expect(report).toMatchObject({ verdict: "passed", operations: 5, parts: 1, leftOut: [] })
   expect(report.witness).toEqual([{ part: "key-11", lines: ["0 641", "1 642", "2 643"] }])
 })
 
@@ -61,14 +61,14 @@ test("the last polls show what is lost at the end, once one of them is empty", (
   const lost = judged(edn(...sent, ...seeks(2), ...short, ...polls(2, "{}")))
   expect(lost).toMatchObject({
     verdict: "violated",
-    violation: { line: 12, allowed: ["643 at offset 2"], promise: { name: "acknowledged-records-survive" } },
+    violation: { line: 12, allowed: ["643 at offset 2"], property: "acknowledged-records-survive" },
   })
-  expect(judged(edn(...sent, ...seeks(2), ...short)).verdict).toBe("allowed")
-  expect(judged(edn(...sent, ...short, ...polls(2, "{}"))).verdict).toBe("allowed")
+  expect(judged(edn(...sent, ...seeks(2), ...short)).verdict).toBe("passed")
+  expect(judged(edn(...sent, ...short, ...polls(2, "{}"))).verdict).toBe("passed")
   expect(judged(edn(...sent, ...seeks(2), ...short, ...polls(2, "{}"), ...polls(2, "{11 [[2 643]]}"))).verdict).toBe(
-    "allowed",
+    "passed",
   )
-  expect(judged(edn(...seeks(2), ...polls(2, "{}"), ...sent)).verdict).toBe("allowed")
+  expect(judged(edn(...seeks(2), ...polls(2, "{}"), ...sent)).verdict).toBe("passed")
 })
 
 test("transactions leave gaps, and a record of one that failed is never read", () => {
@@ -78,23 +78,23 @@ test("transactions leave gaps, and a record of one that failed is never read", (
   ]
   const read = polls(1, "{11 [[0 1]], 12 [[5 2]]}")
   expect(judged(edn(...transaction("ok"), ...read))).toMatchObject({
-    verdict: "allowed",
+    verdict: "passed",
     leftOut: [],
   })
-  expect(judged(edn(...transaction("info"), ...read)).verdict).toBe("allowed")
-  expect(judged(edn(...transaction("fail"), ...read)).violation?.promise?.name).toBe("only-committed-is-visible")
+  expect(judged(edn(...transaction("info"), ...read)).verdict).toBe("passed")
+  expect(judged(edn(...transaction("fail"), ...read)).violation?.property).toBe("only-committed-is-visible")
 })
 
 test("an error that does not say whether a record was written leaves both open", () => {
   const unknown = ["0 invoke send [[:send 11 1]]", "0 fail send [[:send 11 1]], :error :unknown-topic-or-partition"]
-  expect(judged(edn(...unknown, ...polls(1, "{11 [[0 1]]}"))).verdict).toBe("allowed")
+  expect(judged(edn(...unknown, ...polls(1, "{11 [[0 1]]}"))).verdict).toBe("passed")
 })
 
 test("lists are judged as logs", () => {
   const appends = ["0 invoke txn [[:append 5 1]]", "0 ok txn [[:append 5 1]]"]
   const reads = (list: string) => ["1 invoke txn [[:r 5 nil]]", `1 ok txn [[:r 5 ${list}]]`]
   const more = ["2 invoke txn [[:append 5 2]]", "2 ok txn [[:append 5 2]]"]
-  expect(judged(edn(...appends, ...more, ...reads("[1 2]"))).verdict).toBe("allowed")
+  expect(judged(edn(...appends, ...more, ...reads("[1 2]"))).verdict).toBe("passed")
   expect(judged(edn(...appends, ...reads("[1]"), ...more, ...reads("[2 1]"))).verdict).toBe("violated")
   expect(judged(edn(...appends, ...reads("[1 2]"))).verdict).toBe("violated")
   const both = ["3 invoke txn [[:append 5 3] [:r 5 nil]]", "3 ok txn [[:append 5 3] [:r 5 [7]]]"]
@@ -106,14 +106,14 @@ test("lists are judged as logs", () => {
 
 test("registers are judged, with keys and without", () => {
   const register = ["0 invoke write 1", "0 ok write 1", "1 invoke cas [1 2]", "1 ok cas [1 2]", "0 invoke read nil"]
-  expect(judged(edn(":nemesis info start nil", ...register, "0 ok read 2"))).toMatchObject({ verdict: "allowed" })
+  expect(judged(edn(":nemesis info start nil", ...register, "0 ok read 2"))).toMatchObject({ verdict: "passed" })
   expect(judged(edn(...register, "0 ok read 1"))).toMatchObject({
     verdict: "violated",
-    violation: { line: 6, allowed: ["2"], promise: { name: "registers-are-linearizable" } },
+    violation: { line: 6, allowed: ["2"], property: "registers-are-linearizable" },
   })
   const keyed = ["0 invoke write [3 1]", "0 ok write [3 1]", "1 invoke cas [3 [1 2]]", "1 fail cas [3 [1 2]]"]
   const reads = (key: number, value: string) => [`2 invoke read [${key} nil]`, `2 ok read [${key} ${value}]`]
-  expect(judged(edn(...keyed, ...reads(3, "1"), ...reads(4, "nil")))).toMatchObject({ verdict: "allowed", parts: 2 })
+  expect(judged(edn(...keyed, ...reads(3, "1"), ...reads(4, "nil")))).toMatchObject({ verdict: "passed", parts: 2 })
   expect(judged(edn(...keyed, ...reads(3, "2"))).verdict).toBe("violated")
 })
 

@@ -5,8 +5,15 @@
 import { formatCount } from "../../../support/text.ts"
 import { cacheIterable } from "../read/cache-iterable.ts"
 import { badHistory, type History, type LeftOut, type NumberedEvent } from "../read/history.ts"
+import { newSkippedOperations } from "../read/skipped.ts"
 import { newListWorkload } from "./lists.ts"
-import { isOnRegister, type JepsenOperation, microOperationsOf, type NumberedJepsenOperation } from "./operation.ts"
+import {
+  isOnRegister,
+  type JepsenOperation,
+  microOperationsOf,
+  type NumberedJepsenOperation,
+  toResponse,
+} from "./operation.ts"
 import { isOnQueue, newQueueWorkload } from "./queue.ts"
 import type { JepsenWorkload } from "./workload.ts"
 
@@ -15,6 +22,7 @@ export function importLogs(source: History, read: () => Iterable<NumberedJepsenO
   /** For each event, the number of the operation that it was made of. The header comes first. */
   const origins = [1]
   const tally = newTally()
+  const skipped = newSkippedOperations()
 
   function* translated(): Iterable<NumberedEvent> {
     const { config, invoked, completed } = detectWorkload(read)
@@ -29,7 +37,11 @@ export function importLogs(source: History, read: () => Iterable<NumberedJepsenO
       let events: ReturnType<JepsenWorkload["invoked"]> = []
       if (type === "invoke") events = invoked(operation)
       else if (invocation) events = completed(operation, invocation)
-      if (events === undefined) tally.add(operation)
+      else skipped.onResponse(process, toResponse(operation), origins.length)
+      if (events === undefined) {
+        tally.add(operation)
+        skipped.onRequest(process, { f: operation.f, request: origins.length, origin: number, targets: undefined })
+      }
       if (type === "invoke") open.set(process, events === undefined ? null : operation)
       else open.delete(process)
       for (const event of events ?? []) {
@@ -43,6 +55,14 @@ export function importLogs(source: History, read: () => Iterable<NumberedJepsenO
     ...source,
     events: cacheIterable(translated()),
     originOf: (number) => origins[number - 1] ?? number,
+    skipped: () => [
+      ...(source.skipped?.() ?? []).map((one) => ({
+        ...one,
+        request: origins.findLastIndex((number) => number < one.request) + 1,
+        origin: one.request,
+      })),
+      ...skipped.all(),
+    ],
     leftOut: () => [...(source.leftOut?.() ?? []), ...tally.leftOut()],
   }
 }

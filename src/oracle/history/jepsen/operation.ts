@@ -7,6 +7,7 @@ import { isMap } from "../../../support/text.ts"
 import { validateData } from "../../../support/validate.ts"
 import { label } from "../read/event-fields.ts"
 import { badHistory, type History } from "../read/history.ts"
+import type { HistoryEvent } from "../read/line.ts"
 
 const types = ["invoke", "ok", "fail", "info"] as const
 
@@ -57,6 +58,12 @@ export const microOperationsOf = ({ value }: JepsenOperation): readonly MicroOpe
 /** Whether a part writes or reads a register. A read without a value could be of a list, so it does not count. */
 export const isOnRegister = ([name, , value]: MicroOperation): boolean =>
   name === "w" || (name === "r" && !Array.isArray(value ?? []))
+
+/** How an operation ended, with its error as text. */
+export const toResponse = ({ type, error }: JepsenOperation): Pick<HistoryEvent, "type" | "error"> => ({
+  type,
+  error: error === undefined || error === null ? undefined : JSON.stringify(error),
+})
 
 /** An operation of a client, with its place in the file. */
 export interface NumberedJepsenOperation {

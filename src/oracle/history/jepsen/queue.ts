@@ -8,7 +8,7 @@ import { type JepsenOperation, type MicroOperation, microOperationsOf } from "./
 import { type ImportedEventFields, type JepsenWorkload, partitionOf, translateOutcome } from "./workload.ts"
 
 /** Jepsen does not require offsets without gaps. Its consumers begin at the start, and must not see aborted records. */
-const config = { gaps: true, compaction: false, isolation: "read_committed", reset: "earliest" }
+const config = { gaps: true, isolation: "read_committed", reset: "earliest" }
 
 export const isOnQueue = ([name]: MicroOperation): boolean => name === "send" || name === "poll"
 const isPoll = ([name]: MicroOperation): boolean => name === "poll"

@@ -3,8 +3,9 @@
 
 import { formatCount, formatData, isMap, truncateLine } from "../../../support/text.ts"
 import type { History, LeftOut, NumberedEvent } from "../read/history.ts"
-import { isOfClient, type JepsenOperation, parseOperation } from "./operation.ts"
-import { isPair, type RegisterShape, unwrap } from "./register-shape.ts"
+import { listScalars, newSkippedOperations } from "../read/skipped.ts"
+import { isOfClient, type JepsenOperation, parseOperation, toResponse } from "./operation.ts"
+import { isFlatCas, isPair, type RegisterShape, unwrap } from "./register-shape.ts"
 
 /** Clojure's `nil` is a value here: the register is empty. Jepsen's registers begin with it. */
 const header = { format: "quorate-history/1", system: "register", config: { initial: "nil" } }
@@ -12,27 +13,36 @@ const header = { format: "quorate-history/1", system: "register", config: { init
 /** Translates a history of registers while it is read. Each event keeps its number, and faults become notes. */
 export function importRegisters(source: History, shape: RegisterShape): History {
   let unknown: ReadonlyMap<string, number> = new Map()
+  let skipped = newSkippedOperations()
 
   function* events(): Iterable<NumberedEvent> {
+    const own = newSkippedOperations()
     const counts = new Map<string, number>()
     /** The processes whose last request is left out. */
     const skipping = new Set<string>()
 
-    function eventOf(operation: JepsenOperation): object | undefined {
-      const { type, f, process } = operation
-      if (type !== "invoke") return skipping.delete(process) ? undefined : translateResponse(operation, shape)
+    function eventOf(operation: JepsenOperation, number: number): object | undefined {
+      const { type, f, process, value } = operation
+      if (type !== "invoke") {
+        if (!skipping.delete(process)) return translateResponse(operation, shape)
+        own.onResponse(process, toResponse(operation), number)
+        return undefined
+      }
       const request = translateRequest(operation, shape)
       if (request === undefined) {
         counts.set(f, (counts.get(f) ?? 0) + 1)
         skipping.add(process)
+        const names = shape.hasKeys ? listScalars(value) : []
+        own.onRequest(process, { f, request: number, targets: names.length > 0 ? names : undefined })
       } else skipping.delete(process)
       return request
     }
 
     yield { data: header, number: 0 }
     unknown = counts
+    skipped = own
     for (const { data, number } of source.events()) {
-      const event = isOfClient(data) ? eventOf(parseOperation(source, data, number)) : toNote(data)
+      const event = isOfClient(data) ? eventOf(parseOperation(source, data, number), number) : toNote(data)
       if (event !== undefined) yield { data: event, number }
     }
   }
@@ -41,13 +51,14 @@ export function importRegisters(source: History, shape: RegisterShape): History 
   return {
     ...source,
     events,
+    skipped: () => [...(source.skipped?.() ?? []), ...skipped.all()],
     leftOut: () => [...(source.leftOut?.() ?? []), ...[...unknown].map(leftOut), ...versions],
   }
 }
 
 const leftOut = ([f, times]: readonly [string, number]): LeftOut => ({
   what: `${f}, in ${formatCount(times, "request")}`,
-  why: "Quorate does not know this operation. If it changes a register, a violation may be a false positive.",
+  why: "Quorate does not know this operation, or the form of its value.",
 })
 
 function toNote(data: unknown): object {
@@ -63,9 +74,12 @@ const datum = (value: unknown): unknown =>
   typeof value === "string" && /^-?\d{1,15}$/.test(value) ? `"${value}"` : (value ?? "nil")
 
 /** Nothing for a request of another name or form. */
-function translateRequest({ process, type, f, value }: JepsenOperation, shape: RegisterShape): object | undefined {
+function translateRequest(operation: JepsenOperation, shape: RegisterShape): object | undefined {
+  const { process, type, f } = operation
+  const flat = shape.hasKeys && isFlatCas(operation) ? (operation.value as readonly unknown[]) : undefined
+  const value = flat ? [flat[0], flat.slice(1)] : operation.value
   if (shape.hasKeys && !isPair(value)) return undefined
-  const [name, data] = unwrap(value, shape)
+  const [name, data] = unwrap(value, flat ? { hasKeys: true, hasVersions: false } : shape)
   const key = name === undefined || typeof name === "string" ? name : formatData(name)
   if (f === "read") return { process, type, f, key }
   if (f === "write") return { process, type, f, key, value: datum(data) }
@@ -74,16 +88,13 @@ function translateRequest({ process, type, f, value }: JepsenOperation, shape: R
     : undefined
 }
 
-function translateResponse(
-  { process, type, f, value, error }: JepsenOperation,
-  shape: RegisterShape,
-): object | undefined {
+function translateResponse(operation: JepsenOperation, shape: RegisterShape): object | undefined {
+  const { process, type, f, value } = operation
   if (f !== "read" && f !== "write" && f !== "cas") return undefined
   return {
     process,
-    type,
+    ...toResponse(operation),
     f,
     value: type === "ok" && f === "read" ? datum(unwrap(value, shape)[1]) : undefined,
-    error: error === undefined || error === null ? undefined : JSON.stringify(error),
   }
 }

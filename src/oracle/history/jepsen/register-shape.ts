@@ -14,6 +14,10 @@ export interface RegisterShape {
 export const isPair = (value: unknown): value is readonly [unknown, unknown] =>
   Array.isArray(value) && value.length === 2
 
+/** Some tests write a compare-and-set as `[key old new]`. */
+export const isFlatCas = ({ f, value }: { readonly f: string | undefined; readonly value?: unknown }): boolean =>
+  f === "cas" && Array.isArray(value) && value.length === 3
+
 /** The key of an operation, and its value without key and version. */
 export function unwrap(value: unknown, { hasKeys, hasVersions }: RegisterShape): readonly [unknown, unknown] {
   const [key, rest] = hasKeys && isPair(value) ? value : [undefined, value]
@@ -53,6 +57,7 @@ const isMany = (value: unknown): boolean => typeof value === "object" && value !
 /** The request of a read shows the shape best, because it has no value of its own. */
 function inferShape(requests: ReadonlyMap<string, JepsenOperation>): RegisterShape {
   const { f, value } = requests.get("read") ?? requests.get("write") ?? requests.get("cas") ?? {}
+  if (isFlatCas({ f, value })) return { hasKeys: true, hasVersions: false }
   const depthOf = (data: unknown): number => (isPair(data) ? 1 + depthOf(data[1]) : 0)
   const depth = depthOf(value) - (f === "cas" ? 1 : 0)
   return { hasKeys: depth >= 1, hasVersions: depth >= 2 && isPair(value) && isPair(value[1]) && value[1][0] === null }

@@ -26,23 +26,23 @@ test("a register begins as nil, unless an option says otherwise", () => {
     allowed: ["nil"],
     matters: [{ answer: "not done" }, { answer: "4" }],
   })
-  expect(judgeHistory(history, { config: { initial: 4 } }).verdict).toBe("allowed")
+  expect(judgeHistory(history, { config: { initial: 4 } }).verdict).toBe("passed")
 })
 
 test("the nemesis may do anything, and becomes a note; other processes with names are listed", () => {
   const others = ["{:process :nemesis, :type :info, :f [:disk :fill], :value 3}", "{:process :monitor, :type :tick}"]
   const history = historyWith(does("write", "5"), ...others, does("read", "nil", "5"))
   const report = judgeHistory(history)
-  expect(report).toMatchObject({ verdict: "allowed", leftOut: [{ what: "the operations of monitor" }] })
+  expect(report).toMatchObject({ verdict: "passed", leftOut: [{ what: "the operations of monitor" }] })
   expect(createTimeline(history, report).remarks[0]).toEqual({ at: 3, text: "nemesis [disk, fill] 3" })
 })
 
-test("unknown operations and misshapen ones are left out, with a warning", () => {
+test("unknown operations and misshapen ones are left out, and explain nothing once they are overwritten", () => {
   const writes = [does("defragment", "nil"), does("write", "5"), does("cas", "6"), does("write", "7")]
   expect(judged(...writes, does("read", "nil", "5"))).toMatchObject({
     violation: { line: 10 },
     leftOut: [
-      { what: "defragment, in 1 request", why: expect.stringContaining("a violation may be a false positive") },
+      { what: "defragment, in 1 request", why: expect.stringContaining("does not know this operation") },
       { what: "cas, in 1 request" },
     ],
   })
@@ -79,17 +79,17 @@ test.each([
   ["shown by a cas", [does("cas", "[7 [nil 1]]"), does("cas", "[8 [nil 2]]")], "[7 nil]", "[7 $]"],
   ["followed by versions", [does("write", "[7 [nil 1]]", "[7 [1 1]]")], "[7 [nil nil]]", "[7 [1 $]]"],
 ])("keys may be %s", (_, writes, asked, shown) => {
-  expect(judged(...writes, does("read", asked, shown.replace("$", "1"))).verdict).toBe("allowed")
+  expect(judged(...writes, does("read", asked, shown.replace("$", "1"))).verdict).toBe("passed")
   expect(judged(...writes, does("read", asked, shown.replace("$", "2"))).verdict).toBe("violated")
 })
 
 test("a register without a key may hold pairs", () => {
   const writes = [does("write", "[1 2]"), does("write", "[3 4]")]
-  expect(judged(...writes, does("read", "nil", "[3 4]")).verdict).toBe("allowed")
+  expect(judged(...writes, does("read", "nil", "[3 4]")).verdict).toBe("passed")
   expect(judged(...writes, does("read", "nil", "[1 2]")).verdict).toBe("violated")
 })
 
 test("a number and its text are different values", () => {
-  expect(judged(does("write", '"4"'), does("read", "nil", '"4"')).verdict).toBe("allowed")
+  expect(judged(does("write", '"4"'), does("read", "nil", '"4"')).verdict).toBe("passed")
   expect(judged(does("write", "4"), does("read", "nil", '"4"')).violation?.operation.answer).toBe('"4"')
 })

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { kafkaHistory } from "../../../../test/helpers/generated/kafka-history.ts"
 import { newRandom } from "../../../commands/vectors/vector.ts"
-import { judgeHistory } from "../judge-history.ts"
+import { checkResponses } from "../judge-history.ts"
 import { historyOf } from "../read/history.ts"
 
 type Event = Readonly<Record<string, unknown>>
@@ -10,7 +10,7 @@ type Records = readonly (readonly [number, string])[]
 const histories = 20
 
 const generated = (seed: number): readonly Event[] => [...kafkaHistory({ operations: 40, seed, lost: 0.05 })]
-const verdict = (events: readonly Event[]) => judgeHistory(historyOf(events)).verdict
+const verdict = (events: readonly Event[]) => checkResponses(historyOf(events)).verdict
 
 /** Changes one of the events that fit, or returns undefined where there is none. */
 function altered(
@@ -72,7 +72,7 @@ const wrongs: readonly (readonly [string, (event: Event) => boolean, (event: Eve
 ]
 
 test("generated histories are allowed", () => {
-  for (let seed = 1; seed <= histories; seed += 1) expect(verdict(generated(seed))).toBe("allowed")
+  for (let seed = 1; seed <= histories; seed += 1) expect(verdict(generated(seed))).toBe("passed")
 })
 
 test.each(wrongs)("%s: at least 95 % of such histories are refused", (_, fits, change) => {

@@ -1,6 +1,5 @@
 import { type KafkaEvent, kafkaEvents } from "./events.ts"
 import { visiblePartition } from "./model/partition.ts"
-import type { VisiblePartitionRules } from "./model/state.ts"
 import { partitionObserver } from "./observer.ts"
 import { kafkaSettings } from "./settings.ts"
 
@@ -12,9 +11,7 @@ import { kafkaSettings } from "./settings.ts"
 export const kafkaDefinition = {
   ...kafkaEvents,
   end: { process: "", type: "event", f: "end" } as KafkaEvent,
-  settings: kafkaSettings.transform(
-    (given): VisiblePartitionRules => ({ ...given, compaction: given.compaction ?? given.gaps }),
-  ),
+  settings: kafkaSettings,
   model: visiblePartition,
   observer: partitionObserver,
 }

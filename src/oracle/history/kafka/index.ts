@@ -1,4 +1,5 @@
 import type { HistorySystem } from "../judged-system.ts"
+import { findKafkaCauses } from "./causes.ts"
 import { newKafkaChecker } from "./checker/index.ts"
 import { type KafkaEvent, kafkaEvents } from "./events.ts"
 import { type KafkaSettings, kafkaSettings } from "./settings.ts"
@@ -10,5 +11,6 @@ export const kafkaHistories: HistorySystem<KafkaEvent, KafkaSettings> = {
   ...kafkaEvents,
   settings: kafkaSettings,
   checker: newKafkaChecker,
+  findCauses: findKafkaCauses,
   textOf,
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { judgeHistory } from "../judge-history.ts"
+import { checkResponses } from "../judge-history.ts"
 import { historyOf } from "../read/history.ts"
 
 type Fields = Readonly<Record<string, unknown>>
@@ -21,9 +21,9 @@ const reads = (process: string, values: readonly string[], more: Fields = {}, of
 const final = { final: true }
 
 const judged = (config: Fields, ...events: readonly (readonly object[])[]) =>
-  judgeHistory(historyOf([header(config), ...events.flat()]))
+  checkResponses(historyOf([header(config), ...events.flat()]))
 const verdict = (...events: readonly (readonly object[])[]) => judged({}, ...events).verdict
-const brokenBy = (...events: readonly (readonly object[])[]) => judged({}, ...events).violation?.promise?.name
+const brokenBy = (...events: readonly (readonly object[])[]) => judged({}, ...events).violation?.property
 
 test("an acknowledged record that is gone is a violation, unless a replica without it may lead", () => {
   const events = [
@@ -38,17 +38,17 @@ test("an acknowledged record that is gone is a violation, unless a replica witho
       line: 7,
       part: "orders-0",
       allowed: ["offset 2"],
-      promise: { name: "acknowledged-records-survive" },
+      property: "acknowledged-records-survive",
       matters: [{ lines: [4, 5] }, { lines: [6, 7] }],
     },
   })
-  expect(judged({ uncleanElection: true }, ...events).verdict).toBe("allowed")
+  expect(judged({ uncleanElection: true }, ...events).verdict).toBe("passed")
 })
 
 test("a record that is missing at the end of the last read is lost", () => {
   const events = [sends("ann", "r0", 0), sends("ann", "r1", 1)]
   expect(brokenBy(...events, reads("bob", ["r0"], final))).toBe("acknowledged-records-survive")
-  expect(verdict(...events, reads("bob", ["r0"]))).toBe("allowed")
+  expect(verdict(...events, reads("bob", ["r0"]))).toBe("passed")
 })
 
 test("the verdict says where the last read has no answer", () => {
@@ -66,11 +66,11 @@ test("a follower may show less than the others, but not every broker", () => {
     gets("bob", { records: [[0, "r0"]], highWatermark: 1 }),
   ]
   const events = [sends("ann", "r0", 0), sends("ann", "r1", 1), late]
-  expect(verdict(...events, reads("bob", ["r0", "r1"], final))).toBe("allowed")
+  expect(verdict(...events, reads("bob", ["r0", "r1"], final))).toBe("passed")
   expect(judged({}, ...events).violation).toMatchObject({
     operation: { lines: [6, 7] },
     allowed: ["r1 at offset 1"],
-    promise: { name: "acknowledged-records-survive" },
+    property: "acknowledged-records-survive",
   })
 })
 
@@ -81,9 +81,9 @@ test("a read that was too short is not blamed for what is wrong before the end",
 })
 
 test("a record without an answer may be there, come later, or never come", () => {
-  expect(verdict(sends("ann", "r0"), sends("bob", "r1", 0), reads("bob", ["r1"], final))).toBe("allowed")
-  expect(verdict(sends("ann", "r0"), sends("bob", "r1", 1), reads("bob", ["r0", "r1"], final))).toBe("allowed")
-  expect(verdict(sends("ann", "r0"), sends("bob", "r1", 0), reads("bob", ["r1", "r0"], final))).toBe("allowed")
+  expect(verdict(sends("ann", "r0"), sends("bob", "r1", 0), reads("bob", ["r1"], final))).toBe("passed")
+  expect(verdict(sends("ann", "r0"), sends("bob", "r1", 1), reads("bob", ["r0", "r1"], final))).toBe("passed")
+  expect(verdict(sends("ann", "r0"), sends("bob", "r1", 0), reads("bob", ["r1", "r0"], final))).toBe("passed")
   expect(verdict(sends("bob", "r1", 1), reads("bob", ["r0", "r1"]))).toBe("violated")
 })
 
@@ -93,21 +93,21 @@ test("a record that was refused is never read", () => {
     gets("ann", { error }, "fail"),
   ]
   expect(brokenBy(refused("NOT_ENOUGH_REPLICAS"), reads("bob", ["r0"]))).toBe("consumers-read-what-was-sent")
-  expect(verdict(refused("NOT_LEADER_OR_FOLLOWER"), reads("bob", ["r0"]))).toBe("allowed")
-  expect(verdict(refused("REQUEST_TIMED_OUT: The request timed out."), reads("bob", ["r0"]))).toBe("allowed")
+  expect(verdict(refused("NOT_LEADER_OR_FOLLOWER"), reads("bob", ["r0"]))).toBe("passed")
+  expect(verdict(refused("REQUEST_TIMED_OUT: The request timed out."), reads("bob", ["r0"]))).toBe("passed")
   expect(verdict(refused("NOT_LEADER_OR_FOLLOWER", "1"), reads("bob", ["r0"]))).toBe("violated")
 })
 
 test("with acks=1 an acknowledged record may be lost, but not after somebody has read it", () => {
   const events = sends("ann", "r0", 0, { acks: 1 })
-  expect(verdict(events, sends("ann", "r1", 0), reads("bob", ["r1"], final))).toBe("allowed")
+  expect(verdict(events, sends("ann", "r1", 0), reads("bob", ["r1"], final))).toBe("passed")
   expect(brokenBy(events, reads("bob", ["r0"]), sends("ann", "r1", 0))).toBe("consumers-read-what-stays")
 })
 
 test("a record is read once, unless producers may send it twice", () => {
   const events = [sends("ann", "r0", 0), sends("ann", "r1"), reads("bob", ["r0", "r1", "r1"])]
   expect(brokenBy(...events)).toBe("records-appear-once")
-  expect(judged({ retries: true }, ...events).verdict).toBe("allowed")
+  expect(judged({ retries: true }, ...events).verdict).toBe("passed")
 })
 
 test("a record that producers sent twice may be read before its answer, and at both offsets", () => {
@@ -117,13 +117,13 @@ test("a record that producers sent twice may be read before its answer, and at b
     ...reads("bob", ["r0"]),
     gets("ann", response),
   ]
-  expect(judged(retries, early({ offset: 0 }), reads("bob", ["r0"], final)).verdict).toBe("allowed")
-  expect(judged(retries, early({}), reads("bob", ["r0"], final)).verdict).toBe("allowed")
-  expect(judged(retries, early({ offset: 1 }), reads("bob", ["r0", "r0"], final)).verdict).toBe("allowed")
-  expect(judged(retries, sends("ann", "r0", 1), reads("bob", ["r0", "r0"], final)).verdict).toBe("allowed")
-  expect(judged(retries, sends("ann", "r0", 0), reads("bob", ["r0", "r0"], final)).verdict).toBe("allowed")
+  expect(judged(retries, early({ offset: 0 }), reads("bob", ["r0"], final)).verdict).toBe("passed")
+  expect(judged(retries, early({}), reads("bob", ["r0"], final)).verdict).toBe("passed")
+  expect(judged(retries, early({ offset: 1 }), reads("bob", ["r0", "r0"], final)).verdict).toBe("passed")
+  expect(judged(retries, sends("ann", "r0", 1), reads("bob", ["r0", "r0"], final)).verdict).toBe("passed")
+  expect(judged(retries, sends("ann", "r0", 0), reads("bob", ["r0", "r0"], final)).verdict).toBe("passed")
   expect(judged(retries, early({ offset: 1 }), reads("bob", ["r0"], final)).violation).toMatchObject({
-    promise: { name: "acknowledged-records-survive" },
+    property: "acknowledged-records-survive",
   })
 })
 
@@ -132,10 +132,10 @@ test("an idempotent producer that sends a record again gets the offset of the fi
   const first = sends("ann", "r0", undefined, numbered)
   expect(
     verdict(first, sends("ann", "r0", 0, numbered), sends("ann", "r1", 1), reads("bob", ["r0", "r1"], final)),
-  ).toBe("allowed")
+  ).toBe("passed")
   expect(verdict(first, sends("ann", "r0", 0, numbered), reads("bob", ["r0", "r0"]))).toBe("violated")
   const acknowledged = [sends("ann", "r0", 0, numbered), sends("bob", "r1", 1)]
-  expect(verdict(...acknowledged, sends("ann", "r0", 0, numbered))).toBe("allowed")
+  expect(verdict(...acknowledged, sends("ann", "r0", 0, numbered))).toBe("passed")
   expect(verdict(...acknowledged, sends("ann", "r0", 2, numbered))).toBe("violated")
 })
 
@@ -151,13 +151,13 @@ test("reads leave no offset out, unless transactions or compaction do", () => {
     }),
   ]
   expect(brokenBy(...events, skipping)).toBe("logs-have-no-gaps")
-  expect(judged({ gaps: true }, ...events, skipping).verdict).toBe("allowed")
+  expect(judged({ compaction: true }, ...events, skipping).verdict).toBe("passed")
 })
 
 test("a topic that was deleted and created again starts at offset 0, and late brokers serve the old one", () => {
   const deletes = [{ process: "ann", type: "invoke", f: "delete-topic", topic: "orders" }, gets("ann", {})]
   const events = [sends("ann", "r0", 0), deletes, sends("ann", "r1", 0)]
-  expect(verdict(...events, reads("bob", ["r1"]), reads("bob", ["r0"]))).toBe("allowed")
+  expect(verdict(...events, reads("bob", ["r1"]), reads("bob", ["r0"]))).toBe("passed")
   expect(verdict(...events, reads("bob", ["r0"], final))).toBe("violated")
   const other = [{ process: "ann", type: "invoke", f: "delete-topic", topic: "order" }, gets("ann", {})]
   expect(verdict(sends("ann", "r0", 0), other, sends("ann", "r1", 0))).toBe("violated")
@@ -165,9 +165,9 @@ test("a topic that was deleted and created again starts at offset 0, and late br
 
 test("partitions are judged by themselves, and an answer may lack its offset", () => {
   const there = { partition: "orders-1" }
-  expect(verdict(sends("ann", "r0", 0), sends("ann", "r1", 0, there), reads("bob", ["r1"], there))).toBe("allowed")
+  expect(verdict(sends("ann", "r0", 0), sends("ann", "r1", 0, there), reads("bob", ["r1"], there))).toBe("passed")
   const silent = [asks("ann", { f: "produce", value: "r0" }), gets("ann", {})]
-  expect(verdict(silent, reads("bob", ["r0"], final))).toBe("allowed")
+  expect(verdict(silent, reads("bob", ["r0"], final))).toBe("passed")
   expect(brokenBy(silent, reads("bob", [], final))).toBe("acknowledged-records-survive")
 })
 
@@ -177,15 +177,15 @@ test("two brokers cannot name different leaders for one epoch", () => {
     gets(process, { topics: [{ name: "orders", partitions: [{ partition: 0, leader, epoch }] }] }),
   ]
   expect(verdict(message("ann", 1, 3), message("bob", 2, 4), message("ann", 1, 3), message("bob", -1, 4))).toBe(
-    "allowed",
+    "passed",
   )
   expect(judged({}, message("ann", 1, 3), message("bob", 2, 3)).violation).toMatchObject({
-    promise: { name: "one-leader-per-epoch" },
+    property: "one-leader-per-epoch",
     allowed: ["leader 1 in epoch 3"],
     matters: [{ answer: "orders-0 has leader 1 in epoch 3" }, { answer: "orders-0 has leader 2 in epoch 3" }],
   })
   const recreated = [asks("ann", { f: "delete-topic", topic: "orders" }), gets("ann", {})]
-  expect(verdict(message("ann", 1, 3), recreated, message("bob", 2, 3))).toBe("allowed")
+  expect(verdict(message("ann", 1, 3), recreated, message("bob", 2, 3))).toBe("passed")
 })
 
 test("a log does not go back to an earlier epoch", () => {
@@ -194,7 +194,7 @@ test("a log does not go back to an earlier epoch", () => {
     gets("bob", { records: epochs.map((epoch, offset) => [offset, `r${offset}`, epoch]) }),
   ]
   const events = [sends("ann", "r0", 0), sends("ann", "r1", 1), sends("ann", "r2", 2)]
-  expect(verdict(...events, shows(0, 0, 2), shows(0, 0, 2))).toBe("allowed")
+  expect(verdict(...events, shows(0, 0, 2), shows(0, 0, 2))).toBe("passed")
   expect(brokenBy(...events, shows(0, 2, 1))).toBe("one-leader-per-epoch")
   expect(brokenBy(...events, shows(0, 0, 2), shows(0, 1, 2))).toBe("one-leader-per-epoch")
 })
@@ -202,7 +202,7 @@ test("a log does not go back to an earlier epoch", () => {
 test("operations that nobody judges are left out, and misspelt ones are refused", () => {
   const electing = [asks("ann", { f: "elect-leaders" }), gets("ann", {}), asks("ann", { f: "elect-leaders" })]
   expect(judged({}, electing, sends("ann", "r0", 0))).toMatchObject({
-    verdict: "allowed",
+    verdict: "passed",
     operations: 1,
     leftOut: [{ what: "elect-leaders, in 2 requests" }, { what: "1 acknowledged record that nobody read" }],
   })

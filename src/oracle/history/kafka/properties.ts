@@ -27,6 +27,16 @@ export const properties = {
   "processed-once": "Each input that a group has processed in transactions has exactly one visible output.",
 } as const
 
+/** What `acknowledged-records-survive` requires of a record with acks=1. */
+export const survivalWithWeakAcks = "A record that was acknowledged stays at its offset."
+
+/** The properties whose violation is a loss, each with what is lost. */
+export const lostThings: Readonly<Partial<Record<string, string>>> = {
+  "acknowledged-records-survive": "an acknowledged record",
+  "consumers-read-what-stays": "a record that was read",
+  "acknowledged-offsets-survive": "an acknowledged offset",
+} satisfies Partial<Record<KafkaHistoryProperty, string>>
+
 export type KafkaHistoryProperty = keyof typeof properties
 
 /** The anomalies that make a test of `jepsen.tests.kafka` invalid. */

@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { mutantServers } from "../../../../test/helpers/generated/kafka-simulator/mutant-servers.ts"
 import { type Fault, surprises } from "../../../../test/helpers/generated/kafka-simulator/names.ts"
 import { type Run, simulate } from "../../../../test/helpers/generated/kafka-simulator/simulate.ts"
-import { judgeHistory } from "../judge-history.ts"
+import { checkResponses } from "../judge-history.ts"
 import { historyOf } from "../read/history.ts"
 
 type Lines = Run["history"]
@@ -11,9 +11,9 @@ const seedsUpTo = (last: number): readonly number[] => Array.from({ length: last
 const correct = seedsUpTo(80).map((seed) => ({ seed, run: simulate(seed) }))
 
 function brokenIn(history: Lines): readonly (string | undefined)[] {
-  const { verdict, violation, others = [] } = judgeHistory(historyOf(history))
-  if (violation === undefined) return verdict === "allowed" ? [] : [verdict]
-  return [violation, ...others].map((one) => one.promise?.name)
+  const { verdict, violations } = checkResponses(historyOf(history))
+  if (violations.length === 0) return verdict === "passed" ? [] : [verdict]
+  return violations.map((one) => one.property)
 }
 
 /** The same run, as recorders write it that know less. */

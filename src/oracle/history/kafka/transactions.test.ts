@@ -25,18 +25,18 @@ const unknown = [does("ann", "commit", timedOut), does("ann", "commit", { type: 
 test("read_committed shows a transaction only after its commit was sent", () => {
   const read = fetched("0a", committed)
   const wrong = "only-committed-is-visible"
-  expect(outcomeOf([open, commit, read])).toBe("allowed")
-  expect(outcomeOf([open, unknown, read])).toBe("allowed")
+  expect(outcomeOf([open, commit, read])).toBe("passed")
+  expect(outcomeOf([open, unknown, read])).toBe("passed")
   expect(outcomeOf([open, abort, read])).toBe(wrong)
   expect(outcomeOf([open, unknown, abort, read])).toBe(wrong)
   expect(outcomeOf([open, read])).toBe(wrong)
   expect(reportOn([open, read, commit]).violation).toMatchObject({ line: 5, anomaly: "precommitted-read" })
-  expect(outcomeOf([open, fetched("0a", uncommitted), abort])).toBe("allowed")
+  expect(outcomeOf([open, fetched("0a", uncommitted), abort])).toBe("passed")
 })
 
 test("a read without an isolation level may show an aborted record or not, and the verdict says so", () => {
   const lines = [open, abort, later, fetched("0a 2x"), fetched("2y", there)]
-  expect(outcomeOf(lines)).toBe("allowed")
+  expect(outcomeOf(lines)).toBe("passed")
   expect(leftOutOf(lines)).toEqual(["2 reads without an isolation level"])
   expect(outcomeOf(lines, committed)).toBe("only-committed-is-visible")
   expect(outcomeOf(lines, uncommitted)).toBe("acknowledged-records-survive")
@@ -47,8 +47,8 @@ test("a transaction with an unknown outcome is all there or all gone", () => {
   const b = fetched("0b 2y", there)
   const noA = fetched("2x")
   const noB = fetched("2y", there)
-  expect(outcomeOf([open, unknown, later, a, b], committed)).toBe("allowed")
-  expect(outcomeOf([open, unknown, later, noA, noB], committed)).toBe("allowed")
+  expect(outcomeOf([open, unknown, later, a, b], committed)).toBe("passed")
+  expect(outcomeOf([open, unknown, later, noA, noB], committed)).toBe("passed")
   expect(outcomeOf([open, unknown, later, noB, a], committed)).toBe("one-outcome")
   expect(outcomeOf([open, unknown, a, later], committed)).toBe("consumers-read-what-was-sent")
   expect(outcomeOf([open, unknown, fetched("0a"), fetched("", { ...there, ...final })], committed)).toBe("one-outcome")
@@ -59,24 +59,24 @@ test("a committed record is lost if a reader passes over it, whatever gaps there
   expect(outcomeOf([open, commit, later, fetched("2x")], { ...committed, gaps: true })).toBe(
     "acknowledged-records-survive",
   )
-  expect(outcomeOf([open, commit, fetched("0a"), fetched("", there)], committed)).toBe("allowed")
+  expect(outcomeOf([open, commit, fetched("0a"), fetched("", there)], committed)).toBe("passed")
 })
 
 test("a transaction hangs if it holds back a final read", () => {
   const all = fetched("0a 2x", { ...final, ...uncommitted })
-  expect(outcomeOf([open, later, all, fetched("2x", { ...final, ...committed })])).toBe("allowed")
+  expect(outcomeOf([open, later, all, fetched("2x", { ...final, ...committed })])).toBe("passed")
   expect(outcomeOf([open, later, all, fetched("", { ...final, ...committed })])).toBe("transactions-end")
 })
 
 test("a producer cannot commit records once its successor is initialised", () => {
   expect(outcomeOf([init("ann"), open, init("eve"), commit])).toBe("successors-fence")
   expect(outcomeOf([init("ann"), open, init("eve"), unknown, fetched("0a", committed)])).toBe("successors-fence")
-  expect(outcomeOf([init("ann"), open, init("eve"), unknown])).toBe("allowed")
-  expect(outcomeOf([init("ann"), open, does("ann", "commit", timedOut), init("eve"), commit])).toBe("allowed")
-  expect(outcomeOf([init("ann"), does("ann", "begin"), init("eve"), commit])).toBe("allowed")
+  expect(outcomeOf([init("ann"), open, init("eve"), unknown])).toBe("passed")
+  expect(outcomeOf([init("ann"), open, does("ann", "commit", timedOut), init("eve"), commit])).toBe("passed")
+  expect(outcomeOf([init("ann"), does("ann", "begin"), init("eve"), commit])).toBe("passed")
   const asks = { ...init("eve"), type: "invoke" }
   const gets = { process: "eve", type: "ok" }
-  expect(outcomeOf([asks, init("ann"), gets, open, commit])).toBe("allowed")
+  expect(outcomeOf([asks, init("ann"), gets, open, commit])).toBe("passed")
 })
 
 test("commits without a begin blame nobody, and the verdict says what to record", () => {
@@ -99,7 +99,7 @@ const told = (given: number, more = {}) => does("eve", "committed", offset(given
 
 test("the offsets of a transaction are a part of it", () => {
   const sends = [open, does("ann", "send-offsets", offset(5))].flat()
-  expect(outcomeOf([sends, commit, told(5, final)])).toBe("allowed")
+  expect(outcomeOf([sends, commit, told(5, final)])).toBe("passed")
   expect(outcomeOf([sends, abort, told(5)])).toBe("committed-offsets-were-sent")
   expect(outcomeOf([sends, told(5), commit])).toBe("committed-offsets-were-sent")
   expect(outcomeOf([sends, unknown, told(5), later, fetched("2x", committed)])).toBe("one-outcome")
@@ -109,7 +109,7 @@ test("the offsets of a transaction are a part of it", () => {
 test("a retry cannot bring back the offset of an earlier transaction", () => {
   const sends = (given: number) => [does("ann", "begin"), does("ann", "send-offsets", offset(given)), commit]
   const outcomeWith = (last: number) => outcomeOf([sends(2), sends(5), told(last, final)], { retries: true })
-  expect([outcomeWith(5), outcomeWith(2)]).toEqual(["allowed", "acknowledged-offsets-survive"])
+  expect([outcomeWith(5), outcomeWith(2)]).toEqual(["passed", "acknowledged-offsets-survive"])
 })
 
 test("each input has one visible output", () => {
@@ -122,7 +122,7 @@ test("each input has one visible output", () => {
   ]
   const reset = { reset: "earliest" }
   expect(outcomeOf([inputs, processes(0, 0, abort), processes(0, 2), processes(1, 4), told(2, final)], reset)).toBe(
-    "allowed",
+    "passed",
   )
   expect(outcomeOf([inputs, processes(0, 0), processes(0, 2)], reset)).toBe("processed-once")
   expect(outcomeOf([inputs, processes(0, 0, abort), processes(1, 2), told(2, final)], reset)).toBe("processed-once")

@@ -12,6 +12,7 @@ import { newFieldReader } from "./field-reader.ts"
 import { badHistory, type History, type LeftOut } from "./history.ts"
 import type { HistoryEvent, HistoryLine } from "./line.ts"
 import { newOpenRequests } from "./open-requests.ts"
+import { findTargets, newSkippedOperations, type SkippedOperation } from "./skipped.ts"
 import { newTypoDetector } from "./typos.ts"
 import { newUnusedCounter } from "./unused.ts"
 
@@ -57,6 +58,8 @@ export interface EventReader<E extends HistoryEvent> {
   read(data: unknown, number: number): readonly HistoryLine<E>[]
   /** The operations that are not judged. */
   leftOut(): readonly LeftOut[]
+  /** Those of them that may have taken effect. */
+  skipped(): readonly SkippedOperation[]
   /** Whether a name was nearly a known one. */
   hasNearMisses(): boolean
   /** The first line that was left out, in whole or in part, and that may explain a later response. */
@@ -70,6 +73,7 @@ export function newEventReader<E extends HistoryEvent>(
 ): EventReader<E> {
   const open = newOpenRequests<E>()
   const unused = newUnusedCounter()
+  const skipped = newSkippedOperations()
   const misses = newTypoDetector({ operations, notices }, unused, fixesTypos)
   const fields = newFieldReader(added, history, unused, misses.fields)
   /** Only a name of the first release can be misspelt. An older history may have any other name. */
@@ -98,6 +102,7 @@ export function newEventReader<E extends HistoryEvent>(
     unknown.add(f)
     const meant = misses.operation(f)
     fields.strictly(common, data, number)
+    skipped.onRequest(number, { f, request: number, targets: findTargets(data) })
     unused.add(f, "request", () => `Quorate does not check it.${meant === undefined ? "" : ` Did you mean ${meant}?`}`)
     return undefined
   }
@@ -125,6 +130,11 @@ export function newEventReader<E extends HistoryEvent>(
     return { number, event: event as unknown as E, request }
   }
 
+  function skipResponse(request: number, { error }: Data, { type }: Kind, number: number): readonly never[] {
+    skipped.onResponse(request, { type: type as HistoryEvent["type"], error: JSON.stringify(error) }, number)
+    return []
+  }
+
   /** For recorders that write one line for an operation. A version is that of the response. */
   function readWholeOperation(data: Data, given: Kind, number: number): readonly HistoryLine<E>[] {
     const { process, f, op } = given
@@ -132,6 +142,10 @@ export function newEventReader<E extends HistoryEvent>(
       const what = [f, op === undefined ? undefined : `with op ${op}`].filter((one) => one !== undefined).join(" ")
       const message = `expected a response to an open request, and process ${process} has none${what && ` (${what})`}`
       throw badHistory(history, number, message)
+    }
+    if (f !== undefined && named(operations, f) === undefined) {
+      readRequest(data, f, number)
+      return skipResponse(number, data, given, number)
     }
     const schema = named(operations, f)?.request ?? refuse()
     const { version: _, ...rest } = data
@@ -144,7 +158,9 @@ export function newEventReader<E extends HistoryEvent>(
   function answer(data: Data, given: Kind, number: number): readonly HistoryLine<E>[] {
     const asked = open.take(given.process, given.f, given.op)
     if (asked === undefined) return readWholeOperation(data, given, number)
-    return asked.isJudged ? [readResponseTo(asked.line, data, given, number)] : []
+    return asked.isJudged
+      ? [readResponseTo(asked.line, data, given, number)]
+      : skipResponse(asked.line.number, data, given, number)
   }
 
   return {
@@ -159,6 +175,7 @@ export function newEventReader<E extends HistoryEvent>(
       return read(data as Data, given as Kind, number)
     },
     leftOut: unused.leftOut,
+    skipped: skipped.all,
     hasNearMisses: misses.isFound,
     firstMisfit: fields.firstMisfit,
   }

@@ -1,9 +1,13 @@
 import * as z from "zod"
+import { findFormatProblem, formatName } from "../../../formats/stored/formats.ts"
+import { isRecord } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import { truncateLine } from "../../../support/text.ts"
+import { allowedLossesSchema } from "./allowed-losses.ts"
 import { cacheIterable } from "./cache-iterable.ts"
 import { parseFields } from "./fields.ts"
 import { readEventLines } from "./json-lines.ts"
+import type { SkippedOperation } from "./skipped.ts"
 
 /** A history as a list of events that can be read several times. The first event is the header. */
 export interface History {
@@ -17,6 +21,8 @@ export interface History {
   originOf?(number: number): number
   /** The parts of the file that were skipped. Known only after all events have been read. */
   leftOut?(): readonly LeftOut[]
+  /** The operations among those parts that may have taken effect, as far as the events have been read. */
+  skipped?(): readonly SkippedOperation[]
   /** Fails with BAD_HISTORY if the checksum at the end of the file shows that its events were changed. */
   verify?(): void
 }
@@ -30,17 +36,15 @@ export interface NumberedEvent {
 export interface LeftOut {
   readonly what: string
   readonly why: string
-  /** The history is damaged or unfinished here, in a way that may hide a violation. The verdict is then not `allowed`. */
+  /** The history is damaged or unfinished here, in a way that may hide a violation. It then cannot pass. */
   readonly isDoubt?: boolean
 }
 
-/** The version of the format, which the header of every history names. */
-const historyFormat = "quorate-history/1"
-
 export const headerSchema = z.looseObject({
-  format: z.literal(historyFormat),
+  format: z.literal(formatName("history")),
   system: z.string(),
   config: z.looseObject({}).default({}),
+  allowedLosses: allowedLossesSchema.optional(),
 })
 export type HistoryHeader = z.infer<typeof headerSchema>
 
@@ -86,6 +90,8 @@ export const badHistory = (history: Pick<History, "name" | "counts">, number: nu
 /** Reads the header, which says what kind of history follows. */
 export function readHeader(history: History): HistoryHeader {
   for (const { data, number } of history.events()) {
+    const problem = isRecord(data) ? findFormatProblem("history", data.format) : undefined
+    if (problem !== undefined) throw badHistory(history, number, problem)
     const header = parseFields(headerSchema, data)
     if (header.success) return header.data
     throw badHistory(history, number, `expected the header of a history: ${header.says()}`)

@@ -100,12 +100,12 @@ test("whole numbers beyond 2^53 are not rounded", () => {
   })
   const verdictOn = (shown: string) =>
     judgeHistory(inFile(header + sent("9007199254740993") + read(`[0,${shown}]`))).verdict
-  expect(["9007199254740993", "9007199254740992"].map(verdictOn)).toEqual(["allowed", "violated"])
+  expect(["9007199254740993", "9007199254740992"].map(verdictOn)).toEqual(["passed", "violated"])
 })
 
 test("a tombstone matches its record", () => {
   const verdictOn = (shown: string) => judgeHistory(inFile(header + sent("null") + read(`[0,${shown}]`))).verdict
-  expect(["null", "1"].map(verdictOn)).toEqual(["allowed", "violated"])
+  expect(["null", "1"].map(verdictOn)).toEqual(["passed", "violated"])
 })
 
 test("lines that are not wanted are not parsed", () => {

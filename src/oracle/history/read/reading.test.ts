@@ -54,7 +54,7 @@ test("numbers may be text, and null means that something was not recorded", () =
   const filled = events.map((event) => JSON.stringify("process" in event ? { ...more, ...event } : event))
   expect(judged(filled.join("\n"))).toMatchObject(lost)
   const silent = events.map((event) => JSON.stringify(event.type === "ok" ? { ...event, offset: null } : event))
-  expect(judged(silent.slice(0, 12).join("\n")).verdict).toBe("allowed")
+  expect(judged(silent.slice(0, 12).join("\n")).verdict).toBe("passed")
 })
 
 test.each([

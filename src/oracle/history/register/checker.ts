@@ -3,15 +3,17 @@
 
 import type { Draft } from "immer"
 import { formatCount } from "../../../support/text.ts"
-import type { CheckerContext, HistoryChecker, HistoryCheckResult } from "../checker.ts"
+import type { CheckerContext, HistoryChecker, HistoryCheckResult, ImpossibleResponse } from "../checker.ts"
 import type { LeftOut } from "../read/history.ts"
 import type { HistoryLine } from "../read/line.ts"
+import { outcomeOf, type SkippedOperation } from "../read/skipped.ts"
 import { never, type RegisterAccess, truncateAt } from "./access.ts"
 import { lineOf } from "./conflict.ts"
 import { decide } from "./decide.ts"
-import { outcomeOf, partOf, type RegisterEvent, type RegisterSettings } from "./events.ts"
+import { partOf, type RegisterEvent, type RegisterSettings } from "./events.ts"
 import { explainViolation } from "./explain.ts"
 import { findFirstViolation, type RegisterViolation } from "./first-impossible.ts"
+import { selectSkipped, splitAround } from "./segments.ts"
 
 /** Early checks while the history is read. They come at growing line counts, so that they add little to the final check. */
 const earlyChecks = { firstLine: 4_096, growth: 8 }
@@ -19,7 +21,7 @@ const earlyChecks = { firstLine: 4_096, growth: 8 }
 /** Collects the accesses of each register, and looks for their order. */
 export function newRegisterChecker(
   { initial }: RegisterSettings,
-  { shouldStop }: CheckerContext<RegisterEvent>,
+  { shouldStop, skipped }: CheckerContext<RegisterEvent>,
 ): HistoryChecker<RegisterEvent> {
   const registers = new Map<string, RegisterAccess[]>()
   /** By the line of the request. */
@@ -31,9 +33,22 @@ export function newRegisterChecker(
   /** Checks the lines so far, so that reading ends soon after an early violation. */
   function isViolated(): boolean {
     nextCheck *= earlyChecks.growth
-    const { findings, undecided } = checkRegisters(registers, initial, shouldStop)
+    const { findings, undecided } = checkRegisters(registers, initial, shouldStop, skipped())
     if (undecided.length > 0) nextCheck = never
     return findings.length > 0
+  }
+
+  /** A response that is impossible only if the skipped operations did nothing names the last of them. */
+  function checkAll(): ReturnType<typeof checkRegisters> {
+    const all = skipped()
+    const certain = checkRegisters(registers, initial, shouldStop, all)
+    if (certain.findings.length > 0 || all.length === 0) return certain
+    const plain = checkRegisters(registers, initial, shouldStop, [])
+    const findings = plain.findings.map((one) => ({
+      ...one,
+      explainedBy: selectSkipped(all, one.part).findLast(({ request }) => request < one.line),
+    }))
+    return { ...plain, findings }
   }
 
   function onRequest({ number, event }: HistoryLine<RegisterEvent>): void {
@@ -76,7 +91,10 @@ export function newRegisterChecker(
       return lines < nextCheck || !isViolated()
     },
     end: () => ({
-      ...checkRegisters(registers, initial, shouldStop),
+      ...checkAll(),
+      isUnread: ![...registers.values()].some((all) =>
+        all.some(({ from, effect }) => from !== undefined && effect === "certain"),
+      ),
       parts: registers.size,
       leftOut: indeterminateWrites === 0 ? [] : [describeIndeterminate(indeterminateWrites)],
     }),
@@ -93,7 +111,10 @@ function checkRegisters(
   registers: ReadonlyMap<string, readonly RegisterAccess[]>,
   initial: string | undefined,
   shouldStop: () => boolean,
-): Pick<HistoryCheckResult, "findings" | "undecided" | "witness"> {
+  skipped: readonly SkippedOperation[],
+): Pick<HistoryCheckResult, "undecided" | "witness"> & {
+  readonly findings: readonly (ImpossibleResponse & { readonly part: string })[]
+} {
   const undecided: { part: string; line: number }[] = []
   const witness: { part: string; lines: readonly string[] }[] = []
   let first: (RegisterViolation & { readonly part: string }) | undefined
@@ -102,14 +123,17 @@ function checkRegisters(
       undecided.push({ part, line: all[0]?.request ?? 0 })
       break
     }
-    const history = first === undefined ? { initial, all } : truncateAt(first.line, { initial, all })
-    const decision = decide(history, shouldStop)
-    if (decision.outcome === "impossible") first = { part, ...findFirstViolation(history, decision) }
-    if (decision.outcome === "given up") undecided.push({ part, line: lineOf(decision) })
-    witness.push({ part, lines: [`ends with ${decision.furthest.value ?? "the value that it had at the start"}`] })
+    for (const piece of splitAround({ initial, all }, selectSkipped(skipped, part))) {
+      const history = first === undefined ? piece : truncateAt(first.line, piece)
+      const decision = decide(history, shouldStop)
+      if (decision.outcome === "impossible") first = { part, ...findFirstViolation(history, decision) }
+      if (decision.outcome === "given up") undecided.push({ part, line: lineOf(decision) })
+      witness.push({ part, lines: [`ends with ${decision.furthest.value ?? "the value that it had at the start"}`] })
+    }
   }
   const findings = (first === undefined ? [] : [first]).map((one) => ({
     line: one.line,
+    part: one.part,
     explain: () => explainViolation(one.part, one),
   }))
   return { findings, undecided, witness: () => witness }

@@ -50,6 +50,6 @@ test("the checker and the model find the same first impossible answer, and the s
     expect(impossibleLine(matters, initial), `seed ${seed}`).toBeDefined()
     return verdict
   })
-  for (const wanted of ["allowed", "violated"])
+  for (const wanted of ["passed", "violated"])
     expect(verdicts.filter((verdict) => verdict === wanted).length).toBeGreaterThan(verdicts.length / 5)
 })

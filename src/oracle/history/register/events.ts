@@ -40,14 +40,6 @@ export const registerEvents: Omit<HistorySystem<RegisterEvent, RegisterSettings>
 
 export const partOf = ({ key }: RegisterEvent): string => key ?? "register"
 
-/** Errors after which a client cannot know whether its request has arrived. */
-const indeterminateErrors =
-  /time[d _-]*out|deadline|indeterminate|connection[ _-]?(loss|lost|reset|closed)|broken[ _-]?pipe/i
-
-/** What a response says. A timeout leaves it open whether a write was done, also where the history says `fail`. */
-export const outcomeOf = ({ type, error }: RegisterEvent): RegisterEvent["type"] =>
-  type === "fail" && error !== undefined && indeterminateErrors.test(error) ? "info" : type
-
 function textOf({ request, answer }: HistoryOperation<RegisterEvent>): {
   readonly request: string
   readonly answer: string

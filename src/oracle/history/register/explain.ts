@@ -2,7 +2,7 @@
 // other, and the values that an impossible read could have returned instead.
 
 import { reportOperation } from "../judged-system.ts"
-import type { HistoryViolation, ToldOperation } from "../report.ts"
+import type { ResponseExplanation, ToldOperation } from "../report.ts"
 import { listCertain, type RegisterAccess, type RegisterHistory, truncateAt } from "./access.ts"
 import { findConflict, type LinearizationProgress, lineOf, shrinkConflict } from "./conflict.ts"
 import { decide, type LinearizabilityVerdict } from "./decide.ts"
@@ -12,7 +12,7 @@ import { newSearch } from "./search/search.ts"
 import { pathSince } from "./search/state.ts"
 
 /** Why a line about a register is impossible. */
-export function explainViolation(part: string, impossible: RegisterViolation): HistoryViolation {
+export function explainViolation(part: string, impossible: RegisterViolation): ResponseExplanation {
   const { line, history, decision } = impossible
   const core = findCore(history, decision)
   const last = history.all.findLast(({ answer }) => answer === line) as RegisterAccess
@@ -22,7 +22,7 @@ export function explainViolation(part: string, impossible: RegisterViolation): H
     part,
     operation: reportAt(line, last),
     allowed: line === lineOf(decision) ? findReadableValues(decision) : [],
-    promise: blamesStart(core, impossible) ? beginsAs(history.initial) : linearizable,
+    rule: blamesStart(core, impossible) ? beginsAs(history.initial) : linearizable,
     matters: matters.map((one) => reportAt(line, one)),
   }
 }

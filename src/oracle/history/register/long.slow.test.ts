@@ -20,7 +20,7 @@ test.each([{ lost: 0.3 }, { clients: 20 }, { values: 1_000_000, lost: 0.1 }])(
   "a long history with %j is allowed, and a stale read at its end has three operations that matter",
   (run) => {
     const lines = busy(run)
-    expect(checkRegisters(lines).verdict).toBe("allowed")
+    expect(checkRegisters(lines).verdict).toBe("passed")
     const { violation } = checkRegisters([...lines, ...writes("old"), ...writes("new"), ...reads("old")])
     expect(violation).toMatchObject({ line: lines.length + 7, allowed: expect.arrayContaining(["new"]) })
     expect(violation?.matters.map(({ request }) => request)).toEqual(["writes old", "writes new", "reads"])
@@ -29,7 +29,7 @@ test.each([{ lost: 0.3 }, { clients: 20 }, { values: 1_000_000, lost: 0.1 }])(
 
 test("each unanswered write explains one return of its value, however far apart they are", () => {
   const returns = [...reads("lost"), ...writes("nil"), ...busy({}), ...reads("lost")]
-  expect(checkRegisters([asks("a", "write", "lost"), asks("b", "write", "lost"), ...returns]).verdict).toBe("allowed")
+  expect(checkRegisters([asks("a", "write", "lost"), asks("b", "write", "lost"), ...returns]).verdict).toBe("passed")
   const { violation } = checkRegisters([asks("a", "write", "lost"), ...returns])
   expect(violation?.line).toBe(returns.length + 2)
   expect(violation?.matters).toHaveLength(4)
@@ -46,7 +46,7 @@ test("an early violation ends the reading of a history that has no end", () => {
 test("forty unanswered writes do not make a refutation try their orders", () => {
   const lost = upTo(40).map((value) => asks(`client-${value}`, "write", value))
   const seen = upTo(40).flatMap(reads)
-  expect(checkRegisters([...lost, ...seen]).verdict).toBe("allowed")
+  expect(checkRegisters([...lost, ...seen]).verdict).toBe("passed")
   expect(checkRegisters([...lost, ...seen, ...reads(7)]).verdict).toBe("violated")
 })
 

@@ -1,7 +1,8 @@
 import type { Step } from "../../../engine/index.ts"
 import type { Observer } from "../follow/index.ts"
 import type { HistoryLine } from "../read/line.ts"
-import { outcomeOf, type RegisterEvent } from "./events.ts"
+import { outcomeOf } from "../read/skipped.ts"
+import type { RegisterEvent } from "./events.ts"
 import type { VisibleRegister } from "./model.ts"
 
 /** How the lines about one register are steps of its model. This defines a correct register; the checker is compared with it. */

@@ -19,44 +19,44 @@ const sets = (process: number, from: number, value: number, type = "ok") => [
 ]
 
 test("a read shows the last write", () => {
-  expect(verdict(reads(0, 7), writes(0, 1), reads(1, 1), writes(1, 2), reads(0, 2))).toBe("allowed")
+  expect(verdict(reads(0, 7), writes(0, 1), reads(1, 1), writes(1, 2), reads(0, 2))).toBe("passed")
   expect(checkRegisters(writes(0, 1), writes(1, 2), reads(0, 1))).toMatchObject({
     verdict: "violated",
     violation: {
       line: 7,
       allowed: ["2"],
-      promise: { name: "registers-are-linearizable" },
+      property: "registers-are-linearizable",
       matters: [{ request: "writes 1" }, { request: "writes 2" }, { request: "reads", answer: "1" }],
     },
   })
 })
 
 test("the value at the start is unknown, but it is one value", () => {
-  expect(verdict(reads(0, 7), reads(1, 7))).toBe("allowed")
+  expect(verdict(reads(0, 7), reads(1, 7))).toBe("passed")
   expect(verdict(reads(0, 7), reads(1, 8))).toBe("violated")
-  expect(verdict(sets(0, 7, 8), reads(1, 8))).toBe("allowed")
+  expect(verdict(sets(0, 7, 8), reads(1, 8))).toBe("passed")
   expect(verdict(reads(0, 6), sets(0, 7, 8))).toBe("violated")
 })
 
 test("while a write is under way, a read shows the old value or the new one, and nobody goes back", () => {
   const open = asks(0, "write", { value: 2 })
-  expect(verdict(writes(1, 1), [open], reads(1, 1), reads(1, 2), [gets(0)])).toBe("allowed")
+  expect(verdict(writes(1, 1), [open], reads(1, 1), reads(1, 2), [gets(0)])).toBe("passed")
   expect(verdict(writes(1, 1), [open], reads(1, 2), reads(1, 1), [gets(0)])).toBe("violated")
-  expect(verdict(writes(1, 1), [open, asks(1, "read"), gets(0), gets(1, { value: 1 })], reads(1, 2))).toBe("allowed")
+  expect(verdict(writes(1, 1), [open, asks(1, "read"), gets(0), gets(1, { value: 1 })], reads(1, 2))).toBe("passed")
 })
 
 test("a write without an answer happens later, or never, and a refused one never", () => {
   const lost = [asks(0, "write", { value: 2 }), gets(0, {}, "info")]
-  expect(verdict(writes(1, 1), lost, reads(1, 1), reads(1, 2))).toBe("allowed")
+  expect(verdict(writes(1, 1), lost, reads(1, 1), reads(1, 2))).toBe("passed")
   expect(verdict(writes(1, 1), lost, reads(1, 2), reads(1, 1))).toBe("violated")
   expect(verdict(writes(1, 1), [asks(0, "write", { value: 2 }), gets(0, {}, "fail")], reads(1, 2))).toBe("violated")
-  expect(verdict(writes(1, 1), sets(0, 5, 6, "fail"), reads(1, 1))).toBe("allowed")
+  expect(verdict(writes(1, 1), sets(0, 5, 6, "fail"), reads(1, 1))).toBe("passed")
 })
 
 test("each key is a register of its own", () => {
   const keyed = (key: string, value: number) => [asks(0, "write", { key, value }), gets(0)]
   const read = (key: string, value: number) => [asks(1, "read", { key }), gets(1, { value })]
-  expect(checkRegisters(keyed("x", 1), keyed("y", 2), read("x", 1))).toMatchObject({ verdict: "allowed", parts: 2 })
+  expect(checkRegisters(keyed("x", 1), keyed("y", 2), read("x", 1))).toMatchObject({ verdict: "passed", parts: 2 })
   expect(verdict(keyed("x", 1), keyed("y", 2), read("x", 2))).toBe("violated")
 })
 
@@ -65,20 +65,20 @@ test("a first value that is set counts, and a violation says when another one wo
     judgeHistory(
       historyOf([{ format: "quorate-history/1", system: "register", config: { initial } }, ...events.flat()]),
     )
-  expect(from(7, reads(0, 7)).verdict).toBe("allowed")
+  expect(from(7, reads(0, 7)).verdict).toBe("passed")
   expect(from(0, reads(0, 7)).violation).toMatchObject({
     allowed: ["0"],
-    promise: { says: expect.stringContaining("--initial") },
+    description: expect.stringContaining("--initial"),
   })
-  expect(from(0, sets(0, 7, 8)).violation?.promise?.name).toBe("registers-begin-with-their-first-value")
-  expect(from(0, reads(0, 0), reads(0, 7)).violation?.promise?.name).toBe("registers-are-linearizable")
-  expect(from(0, writes(0, 1), reads(0, 7)).violation?.promise?.name).toBe("registers-are-linearizable")
+  expect(from(0, sets(0, 7, 8)).violation?.property).toBe("registers-begin-with-their-first-value")
+  expect(from(0, reads(0, 0), reads(0, 7)).violation?.property).toBe("registers-are-linearizable")
+  expect(from(0, writes(0, 1), reads(0, 7)).violation?.property).toBe("registers-are-linearizable")
 })
 
 test("a write that fails with a timeout may have been done, and the verdict says so", () => {
   const fails = (error: string) => [asks(0, "write", { value: 2 }), gets(0, { error }, "fail")]
   expect(checkRegisters(writes(1, 1), fails("context deadline exceeded"), reads(1, 2))).toMatchObject({
-    verdict: "allowed",
+    verdict: "passed",
     leftOut: [{ what: "the failure of 1 write" }],
   })
   expect(verdict(writes(1, 1), fails("connection refused"), reads(1, 2))).toBe("violated")
@@ -153,7 +153,7 @@ const anyEvents = fc
   })
 
 test("the verdict is that of a search through all orders", () => {
-  const seen = { allowed: 0, violated: 0, undecided: 0, unreached: 0 }
+  const seen = { passed: 0, violated: 0, undecided: 0, unreached: 0, holds: 0, "holds-to-bound": 0 }
   const check = fc.property(anyEvents, (events) => {
     const isRight = [0, 1, 2, 3].some((start) => canBe(events, start))
     const judgement = verdict(events)
@@ -161,5 +161,5 @@ test("the verdict is that of a search through all orders", () => {
     expect(judgement === "violated").toBe(!isRight)
   })
   fc.assert(check, { seed: 1, numRuns: 250 })
-  expect(Math.min(seen.allowed, seen.violated)).toBeGreaterThan(30)
+  expect(Math.min(seen.passed, seen.violated)).toBeGreaterThan(30)
 })

@@ -10,7 +10,7 @@ const generated = (seed: number) => [...zooKeeperHistory({ operations: 40, seed,
 test.each(["zxid", "version", "value"] as const)("generated histories are allowed, with %s", (tells) => {
   for (let seed = 1; seed <= histories; seed += 1) {
     const events = [...zooKeeperHistory({ operations: 40, seed, tells, lost: 0.05, watches: seed % 2 === 0 })]
-    expect(verdictOn(events)).toBe("allowed")
+    expect(verdictOn(events)).toBe("passed")
   }
 })
 

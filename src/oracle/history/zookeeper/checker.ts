@@ -12,6 +12,7 @@ import { decide } from "./proof/decide.ts"
 import { explainViolation } from "./proof/explain.ts"
 import { inferRules } from "./rules.ts"
 import type { SearchTree } from "./search/tree.ts"
+import { findExplaining } from "./skipped.ts"
 import { buildSteps } from "./steps/build.ts"
 import { formatNode } from "./text.ts"
 
@@ -21,7 +22,7 @@ import { formatNode } from "./text.ts"
  */
 export function newZooKeeperChecker(
   config: VisibleZooKeeperConfig,
-  { shouldStop }: CheckerContext<ZooKeeperEvent>,
+  { shouldStop, skipped }: CheckerContext<ZooKeeperEvent>,
 ): HistoryChecker<ZooKeeperEvent> {
   const lines: HistoryLine<ZooKeeperEvent>[] = []
   /** Many listings have the same names, and a long history should keep each once. */
@@ -42,7 +43,11 @@ export function newZooKeeperChecker(
     const proofs = decision.kind === "violated" ? [decision.proof] : []
     return {
       parts: Math.min(lines.length, 1),
-      findings: proofs.map((proof) => ({ line: proof.line, explain: () => explainViolation(problem, proof) })),
+      findings: proofs.map((proof) => {
+        const finding = { line: proof.line, explain: () => explainViolation(problem, proof) }
+        return { ...finding, explainedBy: findExplaining(skipped(), finding, lines) }
+      }),
+      isUnread: isUnread(lines),
       undecided: decision.kind === "undecided" ? [{ part: "/", line: decision.line }] : [],
       leftOut: listUnchecked(lines, rules),
       witness: () =>
@@ -62,6 +67,15 @@ export function newZooKeeperChecker(
     },
     end: () => unlessStopped(end) ?? stopped,
   }
+}
+
+/** Whether a write succeeded, and no read got a response. */
+function isUnread(lines: readonly HistoryLine<ZooKeeperEvent>[]): boolean {
+  const answered = lines.filter(({ event, request }) => request !== undefined && event.type !== "info")
+  return (
+    answered.some(({ event: { f, type } }) => type === "ok" && ["create", "set", "delete", "multi"].includes(f)) &&
+    !answered.some(({ event: { f } }) => ["get", "exists", "children"].includes(f))
+  )
 }
 
 const stopped: HistoryCheckResult = {

@@ -28,7 +28,7 @@ const generated = (seed: number, size: SessionsSize) => [
 ]
 
 test("the checker and the model find the same first impossible answer", () => {
-  const counts = { allowed: 0, violated: 0, undecided: 0 }
+  const counts = { passed: 0, violated: 0, undecided: 0 }
   for (const seed of upTo(400)) {
     const right = generated(seed, { operations: 6, clients: 2, lost: 0.15 })
     const events = seed % 5 === 0 ? right : withAlteredResponse(right, seed)
@@ -36,7 +36,7 @@ test("the checker and the model find the same first impossible answer", () => {
     counts[expected.verdict] += 1
     if (expected.verdict !== "undecided") expect(byChecker(events), `seed ${seed}`).toEqual(expected)
   }
-  expect(counts.allowed).toBeGreaterThan(400 / 4)
+  expect(counts.passed).toBeGreaterThan(400 / 4)
   expect(counts.violated).toBeGreaterThan(400 / 2)
 })
 

@@ -1,5 +1,5 @@
 // Lists for the report what the ZooKeeper checker could not check, such as unknown errors or ids that were rounded, so
-// that a user knows what an `allowed` verdict does not cover.
+// that a user knows what a pass does not cover.
 
 import { formatCount } from "../../../support/text.ts"
 import type { LeftOut } from "../read/history.ts"

@@ -9,7 +9,7 @@ const lock = (size: Partial<SessionsSize>) => [
 ]
 
 test.each(["stat", "value"] as const)("a long history of the lock recipe is allowed, with %s", (tells) => {
-  expect(judgeHistory(historyOf(lock({ tells }))).verdict).toBe("allowed")
+  expect(judgeHistory(historyOf(lock({ tells }))).verdict).toBe("passed")
 })
 
 test.each(["zxid", "value"] as const)("a listing that has an old lock again is explained briefly, with %s", (tells) => {
@@ -19,7 +19,7 @@ test.each(["zxid", "value"] as const)("a listing that has an old lock again is e
   const wrong = events.with(at, { ...answer, children: ["lock-0000000000", ...(children as readonly string[])] })
   const { violation } = judgeHistory(historyOf(wrong))
   expect(violation?.line).toBe(at + 1)
-  expect(violation?.promise).toBeDefined()
+  expect(violation?.description).toBeDefined()
   expect(violation?.matters.length).toBeLessThanOrEqual(4)
 })
 

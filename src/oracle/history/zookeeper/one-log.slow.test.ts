@@ -26,15 +26,15 @@ function smallHistory(seed: number): readonly ZooKeeperEvent[] {
 }
 
 test("the verdict is that of a search through all orders of the writes", () => {
-  const right = { allowed: 0, violated: 0 }
+  const right = { passed: 0, violated: 0 }
   for (let seed = 1; seed <= histories; seed += 1) {
     const [header, ...events] = smallHistory(seed) as [ZooKeeperEvent, ...ZooKeeperEvent[]]
     const sent = events.filter(({ f, session }) => f !== "connect" && session === undefined)
-    const verdict = explainedByOneLog(sent) === sent.length ? "allowed" : "violated"
+    const verdict = explainedByOneLog(sent) === sent.length ? "passed" : "violated"
     const synced = { ...header, config: { nodes: [], sync: "barrier" } }
     expect(verdictOn([synced, ...sent]), sent.map((event) => JSON.stringify(event)).join("\n")).toBe(verdict)
     right[verdict] += 1
   }
-  expect(right.allowed).toBeGreaterThan(histories / 3)
+  expect(right.passed).toBeGreaterThan(histories / 3)
   expect(right.violated).toBeGreaterThan(histories / 5)
 })

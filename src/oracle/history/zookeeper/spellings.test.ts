@@ -41,7 +41,7 @@ describe("errors", () => {
 
   test("that are unknown leave open whether a write was done, and are listed", () => {
     expect(judge(seenAfter("EPIPE for /a"), empty)).toMatchObject({
-      verdict: "allowed",
+      verdict: "passed",
       leftOut: [{ what: "the error EPIPE, in 1 response" }],
     })
     expect(verdict(seenAfter("NoAuth"), empty)).toBe("violated")
@@ -62,7 +62,7 @@ describe("the owner of an ephemeral node", () => {
     ["0xff00000000000001", "-72057594037927935"],
     [26, "0x1a"],
   ])("%s is %s", (session, owner) => {
-    expect(verdict(owned(session, owner), empty)).toBe("allowed")
+    expect(verdict(owned(session, owner), empty)).toBe("passed")
   })
 
   test("is compared in all 64 bits", () => {
@@ -72,7 +72,7 @@ describe("the owner of an ephemeral node", () => {
 
   test("is left out if it has lost digits", () => {
     expect(judge(owned("0x1000037a1510001", 2 ** 56), empty)).toMatchObject({
-      verdict: "allowed",
+      verdict: "passed",
       leftOut: [{ what: "large numbers in 1 response" }],
     })
   })
@@ -82,7 +82,7 @@ describe("the owner of an ephemeral node", () => {
       ...done(0, { f: "exists", path: "/e" }, { stat: { ephemeralOwner } }),
       ...done(0, { f: "exists", path: "/e" }, { exists: false }),
     ]
-    expect([verdict(seen("0x7")), verdict(seen("0x0"))]).toEqual(["allowed", "violated"])
+    expect([verdict(seen("0x7")), verdict(seen("0x0"))]).toEqual(["passed", "violated"])
   })
 })
 
@@ -95,5 +95,5 @@ test.each([
 ])("the zxid %s comes just before %s", (first, second) => {
   const sets = (...zxids: readonly unknown[]): readonly Event[] =>
     zxids.flatMap((zxid) => done(0, { f: "set", path: "/a" }, { zxid }))
-  expect([verdict(sets(first, second)), verdict(sets(second, first))]).toEqual(["allowed", "violated"])
+  expect([verdict(sets(first, second)), verdict(sets(second, first))]).toEqual(["passed", "violated"])
 })

@@ -12,25 +12,25 @@ const empty = { nodes: [] }
 describe("what the history does not say is unknown, and not absent", () => {
   test("a node may have existed before, with any data", () => {
     expect(verdict([...write(0, "d1"), ...done(1, { f: "create", path: "/a" }, { error: "NodeExists" })])).toBe(
-      "allowed",
+      "passed",
     )
   })
 
   test("but it had the same data for everybody", () => {
-    expect(verdict([...read(0, "old"), ...read(1, "old")])).toBe("allowed")
+    expect(verdict([...read(0, "old"), ...read(1, "old")])).toBe("passed")
     expect(verdict([...read(0, "old"), ...read(1, "other")])).toBe("violated")
   })
 
   test("with `nodes`, no other node existed", () => {
     expect(verdict(write(0, "d1"), { nodes: [] })).toBe("violated")
-    expect(verdict(write(0, "d1"), { nodes: ["/a"] })).toBe("allowed")
+    expect(verdict(write(0, "d1"), { nodes: ["/a"] })).toBe("passed")
   })
 })
 
 describe("reads", () => {
   test("another client may see an old state, and a client never goes back", () => {
     const old = [...write(0, "d1"), ...write(0, "d2"), ...read(1, "d1")]
-    expect(verdict(old)).toBe("allowed")
+    expect(verdict(old)).toBe("passed")
     expect(verdict([...old, ...read(1, "d2"), ...read(1, "d1")])).toBe("violated")
   })
 
@@ -42,7 +42,7 @@ describe("reads", () => {
     const other = (process: number, f: string, value: string) =>
       done(process, f === "create" ? { f, path: "/b", value } : { f, path: "/b" }, f === "create" ? {} : { value })
     const events = [...create("d1"), ...write(0, "d2"), ...other(0, "create", "late"), ...other(1, "get", "late")]
-    expect(verdict([...events, ...read(1, "d2")], empty)).toBe("allowed")
+    expect(verdict([...events, ...read(1, "d2")], empty)).toBe("passed")
     expect(verdict([...events, ...read(1, "d1")], empty)).toBe("violated")
   })
 })
@@ -59,12 +59,12 @@ describe("sync", () => {
   }
 
   test("a leader that was replaced may answer from old data", () => {
-    expect(verdict(stale("0x200000001", "0x100000005"))).toBe("allowed")
-    expect(verdict(stale())).toBe("allowed")
+    expect(verdict(stale("0x200000001", "0x100000005"))).toBe("passed")
+    expect(verdict(stale())).toBe("passed")
   })
 
   test("the leader of the same epoch may not", () => {
-    expect(judge(stale("0x200000002", "0x200000001")).violation?.promise?.name).toBe("syncs-are-fresh")
+    expect(judge(stale("0x200000002", "0x200000001")).violation?.property).toBe("syncs-are-fresh")
   })
 
   test("with `sync: barrier` nobody may", () => {
@@ -77,8 +77,8 @@ describe("writes without an answer", () => {
   const unknown = [...lost, { process: 0, type: "info", error: "ConnectionLoss" }]
 
   test("may take effect later, or never", () => {
-    expect(verdict([...unknown, ...read(1, "d1", { final: true }), ...read(1, "d2")])).toBe("allowed")
-    expect(verdict([...unknown, ...read(1, "d1", { final: true })])).toBe("allowed")
+    expect(verdict([...unknown, ...read(1, "d1", { final: true }), ...read(1, "d2")])).toBe("passed")
+    expect(verdict([...unknown, ...read(1, "d1", { final: true })])).toBe("passed")
   })
 
   test("but once only", () => {
@@ -104,7 +104,7 @@ describe("a multi", () => {
 
   test("shows all of its changes or none", () => {
     const seen = [...start, ...both, ...done(1, { f: "get", path: "/b" }, { value: "new" })]
-    expect(verdict([...seen, ...read(1, "d2")], { nodes: [] })).toBe("allowed")
+    expect(verdict([...seen, ...read(1, "d2")], { nodes: [] })).toBe("passed")
     expect(verdict([...seen, ...read(1, "d1")], { nodes: [] })).toBe("violated")
   })
 
@@ -120,7 +120,7 @@ describe("sessions", () => {
 
   test("an ephemeral node goes with its session, and the client learns that it has expired", () => {
     const expired = [...owned, ...gone, { process: 0, type: "event", f: "expired" }, ...connect(0, "s1")]
-    expect(verdict([...expired, ...write(0, "d1")])).toBe("allowed")
+    expect(verdict([...expired, ...write(0, "d1")])).toBe("passed")
     expect(verdict([...owned, ...gone, ...write(0, "d1")])).toBe("violated")
   })
 
@@ -132,13 +132,13 @@ describe("sessions", () => {
       ...done(1, { f: "exists", path: "/e", final: true }, { exists: true, zxid }),
     ]
     expect(verdict(afterExpiry("0x100000009"))).toBe("violated")
-    expect(verdict(afterExpiry("0x200000001"))).toBe("allowed")
+    expect(verdict(afterExpiry("0x200000001"))).toBe("passed")
     expect(verdict(afterExpiry("0x200000001"), { expiry: "done" })).toBe("violated")
   })
 
   test("no ephemeral node remains after its session was closed", () => {
     const there = done(1, { f: "exists", path: "/e", final: true }, { exists: true })
-    expect(verdict([...owned, ...there, ...done(0, { f: "close" }), ...gone])).toBe("allowed")
+    expect(verdict([...owned, ...there, ...done(0, { f: "close" }), ...gone])).toBe("passed")
     expect(verdict([...owned, ...done(0, { f: "close" }), ...there])).toBe("violated")
   })
 
@@ -151,7 +151,7 @@ describe("sessions", () => {
       ...children(),
       { process: 0, type: "ok" },
     ]
-    expect(verdict([...events, { process: 0, type: "event", f: "expired" }], { nodes: ["/q"] })).toBe("allowed")
+    expect(verdict([...events, { process: 0, type: "event", f: "expired" }], { nodes: ["/q"] })).toBe("passed")
     expect(verdict([...events, ...write(0, "d1")], { nodes: ["/q", "/a"] })).toBe("violated")
   })
 
@@ -159,7 +159,7 @@ describe("sessions", () => {
     const watched = [...owned, ...done(0, { f: "exists", path: "/e", watch: true }, { exists: true })]
     const deleted = { process: 0, type: "event", f: "watch", event: "NodeDeleted", path: "/e" }
     const close = { process: 0, type: "invoke", f: "close" }
-    expect(verdict([...watched, close, deleted, { process: 0, type: "ok" }])).toBe("allowed")
+    expect(verdict([...watched, close, deleted, { process: 0, type: "ok" }])).toBe("passed")
     expect(verdict([...watched, close, { process: 0, type: "ok" }, deleted])).toBe("violated")
   })
 
@@ -168,7 +168,7 @@ describe("sessions", () => {
     const watched = [...owner, ...done(0, { f: "children", path: "/q", watch: true }, { children: ["e"] })]
     const changed = { process: 0, type: "event", f: "watch", event: "NodeChildrenChanged", path: "/q" }
     const events = [...watched, { process: 0, type: "invoke", f: "close" }, changed, { process: 0, type: "ok" }]
-    expect(verdict(events, { nodes: ["/q"] })).toBe("allowed")
+    expect(verdict(events, { nodes: ["/q"] })).toBe("passed")
   })
 
   test("on another server, a client sees nothing older than before", () => {
@@ -181,7 +181,7 @@ describe("sessions", () => {
 test("numbered names are new, and their numbers have the order of the changes", () => {
   const createNumbered = (number: number) =>
     done(0, { f: "create", path: "/q/n", sequential: true }, { path: `/q/n${String(number).padStart(10, "0")}` })
-  expect(verdict([...createNumbered(0), ...createNumbered(1)])).toBe("allowed")
+  expect(verdict([...createNumbered(0), ...createNumbered(1)])).toBe("passed")
   expect(verdict([...createNumbered(1), ...createNumbered(1)])).toBe("violated")
   expect(verdict([...createNumbered(1), ...createNumbered(0)])).toBe("violated")
 })
@@ -190,7 +190,7 @@ test("an impossible answer comes with those that were possible, and with the ope
   const { violation } = judge([...create("d0"), ...write(0, "d1"), ...write(0, "d2"), ...read(0, "d1")], empty)
   expect(violation).toMatchObject({
     line: 9,
-    promise: { name: "clients-never-go-back" },
+    property: "clients-never-go-back",
     allowed: ['"d2", version 2'],
     matters: [{ request: 'sets /a to "d2"' }, { request: "reads /a", answer: '"d1"' }],
   })
@@ -199,7 +199,7 @@ test("an impossible answer comes with those that were possible, and with the ope
 test("an answer can repeat its request, for recorders that write one line for an operation", () => {
   const refused = { process: 1, type: "fail", f: "create", path: "/a", error: "NodeExists" }
   const deleted = { process: 0, type: "ok", f: "delete", path: "/a" }
-  expect(verdict([...read(0, "d1"), refused])).toBe("allowed")
+  expect(verdict([...read(0, "d1"), refused])).toBe("passed")
   expect(judge([...read(0, "d1"), deleted, { ...refused, process: 0 }], { nodes: ["/a"] }).violation).toMatchObject({
     line: 5,
     matters: [{ lines: [4] }, { lines: [5] }],

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { judgeHistory } from "../../../../src/oracle/history/judge-history.ts"
+import { checkResponses } from "../../../../src/oracle/history/judge-history.ts"
 import type { Portion } from "../../sample.ts"
 import { altered } from "./altered.ts"
 import { followedByModel, withHeader } from "./by-model.ts"
@@ -18,7 +18,7 @@ type Outcome = "allowed" | "violated" | "left out" | "too many states"
 function outcomeOf(history: SmallHistory): Outcome {
   const byModel = followedByModel(history)
   if (byModel === "undecided") return "too many states"
-  const { verdict, leftOut } = judgeHistory(withHeader(history))
+  const { verdict, leftOut } = checkResponses(withHeader(history))
   const isViolated = verdict === "violated"
   if (byModel === "impossible" && !isViolated && leftOut.some(({ what }) => excuses.test(what))) return "left out"
   expect(isViolated, JSON.stringify(history)).toBe(byModel === "impossible")

@@ -50,7 +50,7 @@ function newScene(chance: Chance): OperationContext {
   return {
     chance,
     cluster: newCluster(chance, config.uncleanElection === true),
-    config: config.gaps && !chance.oneIn(3) ? { ...config, compaction: false } : config,
+    config: config.gaps ? { ...config, compaction: chance.oneIn(3) } : config,
     recordsOffset: () => chance.below(2) >= missing,
     recordsEpochs: chance.oneIn(3),
   }

@@ -52,7 +52,7 @@ export function fetch(context: OperationContext, offset: number, end: number, fi
     if (offset > log.length) return failed("OFFSET_OUT_OF_RANGE")
     const from = offset - (chance.oneIn(2) ? (log[offset]?.place ?? 0) : 0)
     const records = log.slice(from, Math.min(end, highWatermark)).flatMap(({ batch, place, epoch }, at) => {
-      const isGone = batch.values.length === 0 || ((config.compaction ?? config.gaps) && chance.oneIn(4))
+      const isGone = batch.values.length === 0 || (config.compaction && chance.oneIn(4))
       return isGone ? [] : [[from + at, batch.values[place], ...(recordsEpochs ? [epoch] : [])]]
     })
     return { type: "ok", records, ...(chance.oneIn(2) && { highWatermark }) }

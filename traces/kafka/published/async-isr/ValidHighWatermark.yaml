@@ -2,6 +2,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/kafka/published/async-isr/ValidHighWatermark.yaml
 
+format: quorate-trace/2
 property: ValidHighWatermark
 says: "All members of the controller's stored ISR have all records below the leader's high watermark. Wrong here: the high watermark does not wait for members that the leader has requested for the ISR"
 model: kafka/published/async-isr

@@ -2,6 +2,7 @@
 # The trace has 9 steps.
 # See it happen: quorate replay traces/kafka/published/kafka-truncate-to-high-watermark/StrongIsr.yaml
 
+format: quorate-trace/2
 property: StrongIsr
 says: "If a replica believes that it is the leader, all members of the stored ISR have its records below the high watermark. Wrong here: followers truncate to their own high watermark"
 model: kafka/published/kafka-truncate-to-high-watermark

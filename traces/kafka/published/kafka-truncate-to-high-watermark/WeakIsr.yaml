@@ -2,6 +2,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/kafka/published/kafka-truncate-to-high-watermark/WeakIsr.yaml
 
+format: quorate-trace/2
 property: WeakIsr
 says: "If a replica believes that it is the leader, all members of its local ISR have its records below the high watermark. Wrong here: followers truncate to their own high watermark"
 model: kafka/published/kafka-truncate-to-high-watermark

@@ -2,6 +2,7 @@
 # The trace has 11 steps.
 # See it happen: quorate replay traces/kafka/published/kip-101/StrongIsr.yaml
 
+format: quorate-trace/2
 property: StrongIsr
 says: "If a replica believes that it is the leader, all members of the stored ISR have its records below the high watermark. Wrong here: followers ask where their last epoch ends, and accept the response of a leader of any epoch"
 model: kafka/published/kip-101

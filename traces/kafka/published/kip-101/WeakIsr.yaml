@@ -2,6 +2,7 @@
 # The trace has 11 steps.
 # See it happen: quorate replay traces/kafka/published/kip-101/WeakIsr.yaml
 
+format: quorate-trace/2
 property: WeakIsr
 says: "If a replica believes that it is the leader, all members of its local ISR have its records below the high watermark. Wrong here: followers ask where their last epoch ends, and accept the response of a leader of any epoch"
 model: kafka/published/kip-101

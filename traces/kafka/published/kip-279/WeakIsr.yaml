@@ -2,6 +2,7 @@
 # The trace has 10 steps.
 # See it happen: quorate replay traces/kafka/published/kip-279/WeakIsr.yaml
 
+format: quorate-trace/2
 property: WeakIsr
 says: "If a replica believes that it is the leader, all members of its local ISR have its records below the high watermark. Wrong here: followers truncate to the last record that they share with a leader of any epoch"
 model: kafka/published/kip-279

@@ -2,6 +2,7 @@
 # The trace has 12 steps.
 # See it happen: quorate replay traces/kafka/published/kip-320-first-try/StrongIsr.yaml
 
+format: quorate-trace/2
 property: StrongIsr
 says: "If a replica believes that it is the leader, all members of the stored ISR have its records below the high watermark. Wrong here: followers truncate when a fetch shows that the logs have diverged, and leaders count followers of any epoch"
 model: kafka/published/kip-320-first-try

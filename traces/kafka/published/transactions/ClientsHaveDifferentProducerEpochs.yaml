@@ -2,6 +2,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/kafka/published/transactions/ClientsHaveDifferentProducerEpochs.yaml
 
+format: quorate-trace/2
 property: ClientsHaveDifferentProducerEpochs
 says: "Two clients never have the same producer id with the same epoch. Wrong here: a new producer gets the epoch of the one before it"
 model: kafka/published/transactions

@@ -2,6 +2,7 @@
 # The trace has 14 steps.
 # See it happen: quorate replay traces/kafka/published/transactions/NoBadStateResponse.yaml
 
+format: quorate-trace/2
 property: NoBadStateResponse
 says: "No InitProducerId request fails because the coordinator attempts an invalid transition. Wrong here: a new coordinator serves a new producer before it has completed a prepared abort"
 model: kafka/published/transactions

@@ -2,6 +2,7 @@
 # The trace has 1 step.
 # See it happen: quorate replay traces/kafka/published/transactions/TCsHaveDifferentEpochs.yaml
 
+format: quorate-trace/2
 property: TCsHaveDifferentEpochs
 says: "Two brokers never act as the coordinator in the same epoch. Wrong here: an election does not raise the epoch of the coordinator"
 model: kafka/published/transactions

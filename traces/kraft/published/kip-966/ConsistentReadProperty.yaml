@@ -2,6 +2,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/kraft/published/kip-966/ConsistentReadProperty.yaml
 
+format: quorate-trace/2
 property: ConsistentReadProperty
 says: "The current leader has every record that a consumer has read, at the same offset. Wrong here: a leader waits only for the members of the ISR that it has requested"
 model: kraft/published/kip-966

@@ -2,6 +2,7 @@
 # The trace has 10 steps.
 # See it happen: quorate replay traces/kraft/published/kip-966/LeaderCandidateCompletenessProperty-2.yaml
 
+format: quorate-trace/2
 property: LeaderCandidateCompletenessProperty
 says: "All running ISR and ELR members have all committed records. Wrong here: a broker that has lost its log stays in the ELR"
 model: kraft/published/kip-966

@@ -2,6 +2,7 @@
 # The trace has 13 steps.
 # See it happen: quorate replay traces/kraft/published/kip-966/LeaderCandidateCompletenessProperty-3.yaml
 
+format: quorate-trace/2
 property: LeaderCandidateCompletenessProperty
 says: "All running ISR and ELR members have all committed records. Wrong here: a broker joins the ISR based on a fetch from before it lost its log"
 model: kraft/published/kip-966

@@ -2,6 +2,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/kraft/published/kip-966/LeaderCandidateCompletenessProperty.yaml
 
+format: quorate-trace/2
 property: LeaderCandidateCompletenessProperty
 says: "All running ISR and ELR members have all committed records. Wrong here: a leader raises its high watermark while its ISR is too small"
 model: kraft/published/kip-966

@@ -2,6 +2,7 @@
 # The trace has 5 steps.
 # See it happen: quorate replay traces/kraft/published/kip-966/LeaderCompletenessProperty.yaml
 
+format: quorate-trace/2
 property: LeaderCompletenessProperty
 says: "The controller's chosen leader, if running, has all committed and acknowledged records. Wrong here: a leader waits only for the members of the ISR that it has requested"
 model: kraft/published/kip-966

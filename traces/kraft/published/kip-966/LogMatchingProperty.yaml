@@ -2,6 +2,7 @@
 # The trace has 8 steps.
 # See it happen: quorate replay traces/kraft/published/kip-966/LogMatchingProperty.yaml
 
+format: quorate-trace/2
 property: LogMatchingProperty
 says: "Two brokers have the same values up to the last record that both know to be committed. Wrong here: a leader does not compare the epochs of its log with those of a follower"
 model: kraft/published/kip-966

@@ -2,6 +2,7 @@
 # The trace has 3 steps.
 # See it happen: quorate replay traces/kraft/published/kip-966/MetadataLogMatchingProperty.yaml
 
+format: quorate-trace/2
 property: MetadataLogMatchingProperty
 says: "Every broker's metadata log is a prefix of the controller's. Wrong here: a broker that reads several metadata records at once keeps only the last one"
 model: kraft/published/kip-966

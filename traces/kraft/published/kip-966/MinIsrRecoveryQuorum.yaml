@@ -2,6 +2,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/kraft/published/kip-966/MinIsrRecoveryQuorum.yaml
 
+format: quorate-trace/2
 property: MinIsrRecoveryQuorum
 says: "If no replica can be elected, the controller knows as many former ELR members as the minimum ISR requires. Wrong here: the controller remembers only the replica that has left the ELR last"
 model: kraft/published/kip-966

@@ -2,6 +2,7 @@
 # The trace has 10 steps.
 # See it happen: quorate replay traces/kraft/published/kip-966/NoCommittedRecordLostGlobally.yaml
 
+format: quorate-trace/2
 property: NoCommittedRecordLostGlobally
 says: "Every acknowledged record is on some broker, as long as fewer brokers than the minimum ISR lose their logs. Wrong here: a leader waits only for the members of the ISR that it has requested"
 model: kraft/published/kip-966

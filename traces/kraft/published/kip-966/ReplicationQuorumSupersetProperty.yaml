@@ -2,6 +2,7 @@
 # The trace has 1 step.
 # See it happen: quorate replay traces/kraft/published/kip-966/ReplicationQuorumSupersetProperty.yaml
 
+format: quorate-trace/2
 property: ReplicationQuorumSupersetProperty
 says: "The current leader commits no record without all members of the controller's ISR and ELR. Wrong here: a leader waits only for the members of the ISR that it has requested"
 model: kraft/published/kip-966

@@ -2,6 +2,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/kraft/published/quorum/CommittedEntriesReachMajority.yaml
 
+format: quorate-trace/2
 property: CommittedEntriesReachMajority
 says: "If any leader has committed records, a majority has all committed records of at least one leader. Wrong here: half of the servers are a quorum"
 model: kraft/published/quorum

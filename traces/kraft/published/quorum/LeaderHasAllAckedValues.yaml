@@ -2,6 +2,7 @@
 # The trace has 16 steps.
 # See it happen: quorate replay traces/kraft/published/quorum/LeaderHasAllAckedValues.yaml
 
+format: quorate-trace/2
 property: LeaderHasAllAckedValues
 says: "A leader in the latest epoch has every value that was acknowledged. Wrong here: servers also vote for candidates that lack records"
 model: kraft/published/quorum

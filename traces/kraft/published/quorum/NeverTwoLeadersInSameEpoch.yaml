@@ -2,6 +2,7 @@
 # The trace has 4 steps.
 # See it happen: quorate replay traces/kraft/published/quorum/NeverTwoLeadersInSameEpoch.yaml
 
+format: quorate-trace/2
 property: NeverTwoLeadersInSameEpoch
 says: "Two servers in the same epoch never know different leaders. Wrong here: half of the servers are a quorum"
 model: kraft/published/quorum

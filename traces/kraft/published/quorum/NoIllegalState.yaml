@@ -2,6 +2,7 @@
 # The trace has 6 steps.
 # See it happen: quorate replay traces/kraft/published/quorum/NoIllegalState.yaml
 
+format: quorate-trace/2
 property: NoIllegalState
 says: "No server attempts an illegal role transition. Wrong here: a server that has voted restarts as a follower without a leader, as published"
 model: kraft/published/quorum

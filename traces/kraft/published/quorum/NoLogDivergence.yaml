@@ -2,6 +2,7 @@
 # The trace has 15 steps.
 # See it happen: quorate replay traces/kraft/published/quorum/NoLogDivergence.yaml
 
+format: quorate-trace/2
 property: NoLogDivergence
 says: "Two servers have the same records up to the last one that both know to be committed. Wrong here: a leader accepts fetches from positions that its log does not have"
 model: kraft/published/quorum

@@ -38,6 +38,9 @@ posixTest("a plan with a fault that only the model has is undecided before anyth
   const plan = [{ kind: "isolate-broker", at: "record", count: 1 }] as const
   const options = { input: "orders", real: true }
   const reason = expect.stringContaining("isolate-broker needs separate controllers")
-  expect(await testApplication(["app"], { ...options, plan })).toMatchObject({ verdict: "undecided", doubts: [reason] })
+  expect(await testApplication(["app"], { ...options, plan })).toMatchObject({
+    verdict: "undecided",
+    doubts: [{ says: reason }],
+  })
   expect(await runFaultPlan(["app"], plan, options)).toMatchObject({ verdict: "undecided", reason })
 })

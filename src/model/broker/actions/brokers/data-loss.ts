@@ -5,6 +5,7 @@
  */
 import type { Draft } from "immer"
 import { current } from "../../../../engine/draft/index.ts"
+import { retriesUnnumbered } from "../../client/producer.ts"
 import type { Kafka } from "../../config.ts"
 import { recordAffected, recordFailure, recordLostCopies } from "../../fault-history.ts"
 import type { LossCause } from "../../history.ts"
@@ -45,7 +46,7 @@ export function loseData(
     // If retention has deleted the last record, only an upper bound of its epoch is known.
     const lastEpoch = replica.log.at(-1)?.epoch ?? replica.epochs.at(-1)?.epoch ?? stored?.leaderEpoch ?? -1
     // A producer that retries without sequence numbers can send a lost record again, so the properties need its value.
-    const values = kafka.behaviour.producer === "retries" && !kafka.isServed && replica.log.map((entry) => entry?.value)
+    const values = retriesUnnumbered(kafka.behaviour) && !kafka.isServed && replica.log.map((entry) => entry?.value)
     const { topicId } = replica
     const log = kafka.isServed ? [] : [...current(replica.log)]
     const after = damage(replica)

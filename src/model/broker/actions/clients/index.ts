@@ -1,5 +1,4 @@
 import type { Action } from "../../../../engine/model.ts"
-import { keepOlderFields } from "../../client/older-fields.ts"
 import type { Kafka } from "../../config.ts"
 import type { DataPlane } from "../../state.ts"
 import { consumeActions } from "./consume.ts"
@@ -8,15 +7,11 @@ import { offsetActions } from "./offsets.ts"
 import { produceActions } from "./produce.ts"
 import { timeoutActions } from "./timeouts.ts"
 
-/**
- * What clients request from brokers, each as a producer and a consumer. `keepOlderFields` makes each action also update
- * the deprecated fields of a client, which users' programs may still read.
- */
-export const clientActions = (kafka: Kafka): Action<DataPlane>[] =>
-  [
-    ...produceActions(kafka),
-    ...consumeActions(kafka),
-    ...offsetActions(kafka),
-    ...metadataActions(kafka),
-    ...timeoutActions(kafka),
-  ].map(keepOlderFields)
+/** What clients request from brokers, each as a producer and a consumer. */
+export const clientActions = (kafka: Kafka): Action<DataPlane>[] => [
+  ...produceActions(kafka),
+  ...consumeActions(kafka),
+  ...offsetActions(kafka),
+  ...metadataActions(kafka),
+  ...timeoutActions(kafka),
+]

@@ -26,7 +26,9 @@ const produce = (kafka: Kafka): Action<DataPlane> =>
     kind: "workload",
     spends: "records",
     cites: ["kafka.produce", "kafka.stale-metadata"],
-    choices: clientsAndPartitions(kafka).flatMap((choice) => allowedAcks(kafka).map((acks) => ({ ...choice, acks }))),
+    choices: clientsAndPartitions(kafka).flatMap((choice) =>
+      allowedAcks(kafka.behaviour).map((acks) => ({ ...choice, acks })),
+    ),
     guard(state, { client, partition }) {
       const name = clientProcess(client)
       const producer = state.clients[name]

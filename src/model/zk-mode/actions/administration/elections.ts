@@ -48,7 +48,7 @@ export function electionActions(kafka: ZkKafka): Action<ClusterState>[] {
     kind: "protocol",
     cites,
     ...preferred,
-    guard: (state, choice) => preferred.guard(state, choice) && !isPaused(kafka, state, choice),
+    guard: (state, choice) => electsFirstReplica(kafka, state, choice) && !isPaused(kafka, state, choice),
   })
   return kafka.behaviour.autoLeaderRebalance ? [...requested, rebalanceLeader] : requested
 }
@@ -99,6 +99,18 @@ export function elect(
   const transitions = [{ partition, next, expected: stored.version }]
   startTask(kafka, draft, broker, { kind: "writing", transitions, ...(type === "preferred" && { isPreferred: true }) })
   return "NONE"
+}
+
+/** A replaced election rule could move the leader in every periodic check, so that the cluster never comes to rest. */
+function electsFirstReplica(
+  kafka: ZkKafka,
+  state: Visible<ClusterState>,
+  { broker, partition }: BrokerAndPartition,
+): boolean {
+  const controller = idleController(state, broker)
+  if (controller === null) return false
+  const outcome = decideElection(kafka, controller, partition, "preferred")
+  return typeof outcome !== "string" && outcome.leader === replicasOf(controller, partition)[0]
 }
 
 /** Before KAFKA-10149 the periodic check moved no leader while any partition was being reassigned. */

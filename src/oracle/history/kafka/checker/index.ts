@@ -53,6 +53,9 @@ export function newKafkaChecker(
   const consumers = newConsumerTracker(cluster)
   const groups = newGroupTracker(cluster)
   let isUnreached = true
+  let hasWritten = false
+  let hasRead = false
+  let hasWeakAcks = false
   let lines = 0
   const named = newLeaderTracker(cluster)
 
@@ -79,6 +82,11 @@ export function newKafkaChecker(
     if (isUnreached && event.type === "ok") isUnreached = showNothing.includes(f) || event.ifCommitted === true
     if (event.type === "fail" && event.error !== undefined && !isKnownError(event.error))
       notes.unknownError(event.error)
+    if (f === "produce" && event.type === "ok") {
+      hasWritten = true
+      hasWeakAcks ||= request.acks === "1"
+    }
+    hasRead ||= showsRecords(request, event)
     if (f === "produce") producers.onResponse(line, by)
     else if (f === "poll") consumers.polled(request, event, by)
     else if (f === "assign") consumers.assigned(request, event)
@@ -121,18 +129,26 @@ export function newKafkaChecker(
         checkAll({ cluster, transactions, consumers, offsets: groups.all(), isWhole, checkTime })
         return true
       })
-      const findings = createFindings(cluster.violations, around)
+      const findings = createFindings(cluster.violations, around, settings.trustsWeakAcks)
       return {
         findings,
         parts: cluster.partitions.size,
         undecided: [],
         isUnreached,
+        isUnread: hasWritten && !hasRead,
+        hasWeakAcks,
         isStopped: isChecked !== true,
         leftOut: notes.leftOut().filter(({ isDoubt }) => isDoubt === true || findings.length === 0),
         witness: () => [...cluster.partitions.values()].map((one) => ({ part: one.name, lines: formatWitness(one) })),
       }
     },
   }
+}
+
+/** Whether a response has a record, or says that there is none left. */
+function showsRecords({ final }: KafkaEvent, { records, polled }: KafkaEvent): boolean {
+  const lists = records ? [records] : polled && Object.values(polled)
+  return lists !== undefined && (final === true || lists.some(({ length }) => length > 0))
 }
 
 /** The log that explains the responses about a partition, one record a line. */

@@ -1,5 +1,5 @@
 // Counts what the Kafka checker could not check, such as acknowledged records that nobody read. The report lists each
-// kind with its reason, so that a user knows what an `allowed` verdict does not cover, and what to record next time.
+// kind with its reason, so that a user knows what a pass does not cover, and what to record next time.
 
 import { formatCount, formatList, truncateLine } from "../../../../support/text.ts"
 import type { LeftOut } from "../../read/history.ts"
@@ -99,7 +99,7 @@ export interface CoverageNotes {
   leftOut(): readonly LeftOut[]
 }
 
-/** These kinds mean that the history itself is inconsistent, so the verdict cannot be `allowed`. */
+/** These kinds mean that the history itself is inconsistent, so it cannot pass. */
 const undecidedKinds: readonly (keyof typeof kinds)[] = ["withoutBegin", "unmatchedEnds"]
 
 const errorsMost = 5

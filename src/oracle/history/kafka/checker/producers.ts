@@ -74,7 +74,7 @@ export function newProducerTracker(cluster: KafkaCheckerState): ProducerTracker 
       // DUPLICATE_SEQUENCE_NUMBER says that the batch is written, but not where.
       const offset = type === "ok" ? given : undefined
       if (batch.transaction !== undefined) batch.transaction.written ??= by
-      const stays = acks === "all" && !cluster.settings.uncleanElection
+      const stays = (acks === "all" || cluster.settings.trustsWeakAcks === true) && !cluster.settings.uncleanElection
       if (stays && ifCommitted !== true) acknowledge(cluster, partition, batch, offset, by)
       else {
         if (batch.durability !== "given") batch.claimed = offset

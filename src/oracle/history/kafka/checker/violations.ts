@@ -1,14 +1,16 @@
-// Collects the violations that the Kafka checker finds, keeps the earliest of each kind, and turns them into the
+// Collects the violations that the Kafka checker finds, and turns the earliest of each kind into the
 // findings of a report. A violation holds only line numbers, so the operations are read from the history again to
 // explain it.
 
+import { groupBy } from "../../../../support/collections.ts"
 import type { CheckerContext, ImpossibleResponse, OperationLines } from "../../checker.ts"
 import { reportOperation } from "../../judged-system.ts"
 import { unlessStopped } from "../../read/limits.ts"
 import type { HistoryOperation } from "../../read/line.ts"
-import type { HistoryViolation, ToldOperation } from "../../report.ts"
+import { isReading, type SkippedOperation } from "../../read/skipped.ts"
+import type { ResponseExplanation, ToldOperation } from "../../report.ts"
 import type { KafkaEvent } from "../events.ts"
-import { type JepsenAnomaly, type KafkaHistoryProperty, properties } from "../properties.ts"
+import { type JepsenAnomaly, type KafkaHistoryProperty, properties, survivalWithWeakAcks } from "../properties.ts"
 import { type RecordFocus, textOf } from "../text.ts"
 import { endOf } from "./facts.ts"
 
@@ -22,19 +24,23 @@ export interface KafkaViolation extends RecordFocus {
   readonly allowed?: string | undefined
   /** Whether a later response could have made up for it, so that it is impossible only once the history ends. */
   readonly isAtEnd?: boolean
+  /** Whether it rests on no consumer having read a record. */
+  readonly isByAbsence?: boolean
 }
 
-/** The earliest violation of each kind. */
+/** The earliest violation of each kind in each part. */
 export interface KafkaViolations {
   add(violation: KafkaViolation): void
   all(): readonly KafkaViolation[]
 }
 
+const kindOf = ({ property, anomaly }: KafkaViolation): string => `${property} ${anomaly}`
+
 export function newViolations(): KafkaViolations {
   const earliest = new Map<string, KafkaViolation>()
   return {
     add(violation) {
-      const kind = `${violation.property} ${violation.anomaly}`
+      const kind = `${kindOf(violation)} ${violation.part}`
       const known = earliest.get(kind)
       if (known === undefined || compareViolations(violation, known) < 0) earliest.set(kind, violation)
     },
@@ -57,9 +63,14 @@ const compareViolations = (a: KafkaViolation, b: KafkaViolation): number =>
 /** The violations in the order of their lines. All their operations are read again in one pass, if there is time. */
 export function createFindings(
   violations: KafkaViolations,
-  { operationsAt }: CheckerContext<KafkaEvent>,
+  { operationsAt, skipped }: CheckerContext<KafkaEvent>,
+  trustsWeakAcks = false,
 ): readonly ImpossibleResponse[] {
-  const sorted = violations.all().toSorted(compareViolations)
+  const unknown = skipped()
+  // A violation that no skipped operation explains takes the place of an earlier one.
+  const sorted = [...groupBy(violations.all().toSorted(compareViolations), kindOf).values()]
+    .map((same) => same.find((one) => !findExplaining(unknown, one)) ?? same[0])
+    .sort(compareViolations)
   const places = sorted.flatMap(placesOf)
   let operations: readonly HistoryOperation<KafkaEvent>[] | undefined
   const operationAt = (place: OperationLines): HistoryOperation<KafkaEvent> | undefined => {
@@ -68,8 +79,24 @@ export function createFindings(
   }
   return sorted.map((violation) => ({
     line: lineOf(violation),
-    explain: () => explainViolation(violation, operationAt),
+    property: violation.property,
+    explainedBy: findExplaining(unknown, violation),
+    explain: () => explainViolation(violation, operationAt, trustsWeakAcks),
   }))
+}
+
+/** The properties whose violation can rest on other partitions than its own. */
+const acrossPartitions: readonly KafkaHistoryProperty[] = ["one-outcome", "only-committed-is-visible", "processed-once"]
+
+/** The last skipped operation that may explain a violation. One that only reads can move a consumer, but no record. */
+function findExplaining(skipped: readonly SkippedOperation[], violation: KafkaViolation): SkippedOperation | undefined {
+  const { part, property, isByAbsence } = violation
+  const line = isByAbsence ? Number.POSITIVE_INFINITY : lineOf(violation)
+  const names = [part, part.replace(/-\d+$/, "")]
+  const concerns = ({ targets }: SkippedOperation): boolean =>
+    targets === undefined || acrossPartitions.includes(property) || names.some((name) => targets.includes(name))
+  const isAboutConsumers = isByAbsence === true || property.startsWith("polls-")
+  return skipped.findLast((one) => one.request < line && concerns(one) && (isAboutConsumers || !isReading(one)))
 }
 
 /** Each operation once, in the order of the requests. */
@@ -81,7 +108,8 @@ const placesOf = ({ matters }: KafkaViolation): readonly OperationLines[] =>
 function explainViolation(
   violation: KafkaViolation,
   operationAt: (place: OperationLines) => HistoryOperation<KafkaEvent> | undefined,
-): HistoryViolation {
+  trustsWeakAcks: boolean,
+): ResponseExplanation {
   const { part, property, anomaly, allowed } = violation
   function reportAt(place: OperationLines): ToldOperation {
     const operation = operationAt(place)
@@ -94,7 +122,10 @@ function explainViolation(
     part,
     operation: reportAt(places.reduce((last, one) => (endOf(one) > endOf(last) ? one : last))),
     allowed: allowed === undefined ? [] : [allowed],
-    promise: { name: property, says: properties[property] },
+    rule: {
+      name: property,
+      says: trustsWeakAcks && property === "acknowledged-records-survive" ? survivalWithWeakAcks : properties[property],
+    },
     ...(anomaly && { anomaly }),
     matters: places.map(reportAt),
   }

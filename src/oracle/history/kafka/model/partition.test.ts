@@ -107,7 +107,13 @@ const cases: readonly (readonly [string, Operations, Operations[0], Operations[0
   ["a retry may write twice", [send("a", reject), send("b", {})], reads("aba"), reads("abc"), { retries: true }],
   ["others may write", [send("a", {}), reads("xa")], reads("xay"), reads("y"), { otherProducers: true }],
   ["a gap has no record", [send("ab", at(1))], reads("_ab"), reads("__b"), { gaps: true, compaction: false }],
-  ["compaction changes no record", [send("ab", at(1))], reads("__b", final), reads("__a"), { gaps: true }],
+  [
+    "compaction changes no record",
+    [send("ab", at(1))],
+    reads("__b", final),
+    reads("__a"),
+    { gaps: true, compaction: true },
+  ],
   [
     "a record comes back after the same record",
     [send("a", at(0)), send("b", lost), reads("ab"), send("c", at(0))],

@@ -2,7 +2,7 @@
 // the property that they violate (properties.ts), and lists what the response could have been (allowed-responses.ts).
 
 import { reportOperation } from "../../judged-system.ts"
-import type { HistoryViolation, ToldOperation } from "../../report.ts"
+import type { ResponseExplanation, ToldOperation } from "../../report.ts"
 import type { OrderingProblem } from "../search/search.ts"
 import { isHidden, type OrderingStep } from "../steps/step.ts"
 import { textOf } from "../text.ts"
@@ -14,7 +14,7 @@ import { findViolatedProperty, overlaps } from "./properties.ts"
 import { shrinkProof } from "./shrink.ts"
 
 /** Why the last response of a proof is impossible. */
-export function explainViolation(problem: OrderingProblem, proof: ImpossibilityProof): HistoryViolation {
+export function explainViolation(problem: OrderingProblem, proof: ImpossibilityProof): ResponseExplanation {
   const { line, effort } = proof
   const step = problem.steps.find((one) => one.line === line) as OrderingStep
   const core = findSmallCore(problem, proof, step)
@@ -35,7 +35,7 @@ export function explainViolation(problem: OrderingProblem, proof: ImpossibilityP
     allowed: isOtherData
       ? findAllowedResponses(problem, step, effort).filter((response) => response !== operation.answer)
       : [],
-    ...(property && { promise: { name: property.name, says: property.says } }),
+    ...(property && { rule: { name: property.name, says: property.says } }),
     matters: [...lastEventLike(step, problem), ...core.steps.filter(isShown)].flatMap(reportStep),
   }
 }

@@ -2,14 +2,14 @@
 // each property here has a function that removes its constraints from the steps, and the first property whose removal
 // makes an order possible is reported.
 
-import type { HistoryViolation } from "../../report.ts"
+import type { ResponseExplanation } from "../../report.ts"
 import type { NodeFacts } from "../model/facts.ts"
 import { type OrderingLimits, type OrderingProblem, search } from "../search/search.ts"
 import { isHidden, newEphemeralRemoval, none, type OrderingStep } from "../steps/step.ts"
 import type { ZooKeeperResponseDetail } from "../text.ts"
 import { withoutCounts } from "./focus.ts"
 
-type Named = NonNullable<HistoryViolation["promise"]> & {
+type Named = NonNullable<ResponseExplanation["rule"]> & {
   /** What an explanation shows of each response, besides its data. */
   readonly shows?: readonly ZooKeeperResponseDetail[]
 }

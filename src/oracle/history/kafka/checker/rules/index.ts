@@ -47,8 +47,7 @@ export function checkAll(observations: KafkaObservations): void {
   for (const one of offsets) checkFinalOffsets(cluster, one)
 
   // A commit or abort without a begin counts too, because any record may then belong to an aborted transaction.
-  const mayVanish =
-    transactions.withoutBegin() > 0 || (settings.compaction ?? (settings.gaps && transactions.all.length === 0))
+  const mayVanish = transactions.withoutBegin() > 0 || settings.compaction
   const logs = partitions.map((one) => checkPartition(observations, one, mayVanish))
   if (!mayVanish) checkConsumers(observations, logs)
   noteUncovered(observations, logs, mayVanish)

@@ -115,6 +115,7 @@ export function checkStop(
     log.violations.add({
       ...newLossViolation(log, entry, undefined, [position?.by ?? given?.by, by]),
       property: "consumers-reach-the-end",
+      isByAbsence: true,
       isAtEnd: true,
     })
 }

@@ -26,7 +26,7 @@ export function checkStarts(
   const { polledTo } = partition
   if (isWhole && unread !== undefined && polledTo !== undefined && unread.offset < polledTo.offset) {
     const beyond = starts.find(({ offset }) => offset > unread.offset) ?? polledTo
-    violations.add(newLossViolation(log, unread, "lost-write", [beyond.by]))
+    violations.add({ ...newLossViolation(log, unread, "lost-write", [beyond.by]), isByAbsence: true })
   }
   const committed = new Map(offsets.map(({ group, commits }) => [group, offsetsIn(commits)]))
   const ofAnyGroup = offsetsIn(offsets.flatMap(({ commits }) => commits))
@@ -73,7 +73,7 @@ export function checkUnseen(
       (entry.batch?.transaction?.commit?.[0] ?? 0) > poll.by[0]
     )
       continue
-    log.violations.add(newLossViolation(log, entry, "unseen", [poll.by]))
+    log.violations.add({ ...newLossViolation(log, entry, "unseen", [poll.by]), isByAbsence: true })
     return
   }
 }

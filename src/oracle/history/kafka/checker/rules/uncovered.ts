@@ -17,9 +17,12 @@ const exemptions = {
   },
   compaction: {
     what: "lost and skipped records",
-    why: "With compaction, which gaps implies, any record may vanish. If yours cannot, set compaction to false.",
+    why: "With compaction, any record may vanish.",
   },
-  retries: { what: "duplicates", why: "With retries, a record may be written several times." },
+  retries: {
+    what: "rejected records, and duplicates that nobody read",
+    why: "With retries, an earlier attempt may have written a record.",
+  },
   retriedCommits: {
     what: "the order of committed offsets",
     why: "With retries, a delayed retry of a commit outside a transaction may replace a later one.",

@@ -1,0 +1,224 @@
+// Turns the analysis of one cluster into findings, and lets `decide` judge them.
+//
+// Requirements that the user names are the user's own faults, as the events of an incident are, and nothing else is
+// judged. Without them `survive` chooses the faults, as a search does: any one server fails, and no weak setting and no
+// fixed bug may lose a record.
+
+import type { InputGap } from "../../deployment/files/setting.ts"
+import { defaultsOfRelease } from "../../deployment/interpret/defaults.ts"
+import type { InputUncertainty, InterpretedCluster } from "../../deployment/interpret/interpret.ts"
+import { isEnsemble, listCheckedTopics } from "../../deployment/layout.ts"
+import { classifyTopics, defaultTopics, labelsOf } from "../../deployment/topic-classes.ts"
+import { type Accepted, decide } from "../../report/decide.ts"
+import type { Cause, Finding, Report, ReportedDoubt } from "../../report/report.ts"
+import { groupBy } from "../../support/collections.ts"
+import type { ClusterFailure } from "./failures.ts"
+import { type LossKind, searchLosses } from "./losses.ts"
+import { parseFailure } from "./required-failure.ts"
+import { checkRequirement, type RequirementVerdict } from "./requirement.ts"
+import type { SurvivalEvent } from "./runs/timeline-event.ts"
+import { describeLoss, describeUnmet } from "./sentences.ts"
+import type { Survival } from "./survival.ts"
+import { listCheckedVerdicts } from "./verdict.ts"
+import { findWeakLosses, listWeakSettings, type WeakSetting } from "./weak-losses.ts"
+
+/** A requirement that is not met, a way to lose a record, or a known bug. */
+export interface SurviveFinding extends Finding {
+  /** The name of its cluster in the input. It may be empty. */
+  readonly cluster: string
+  /** Set if it is about a requirement. */
+  readonly requires?: string
+  /** Set if it is about an entry of `losses`. */
+  readonly loss?: LossKind
+  readonly topics: readonly string[]
+  /** Null for a known bug, whose timeline `quorate replay ID` shows. */
+  readonly timeline: readonly SurvivalEvent[] | null
+}
+
+type Unplaced = Omit<SurviveFinding, "cluster"> & { readonly fix?: string }
+
+export function judgeCluster(
+  cluster: InterpretedCluster,
+  survival: Survival,
+  accepted: Accepted,
+): Report<SurviveFinding> {
+  const isNamed = survival.requirements.length > 0
+  const verdicts = listCheckedVerdicts(cluster, survival.requirements)
+  // With the gap `anything`, the files may be those of another cluster.
+  const isSearched = !isNamed && !cluster.doubts.some(({ gap }) => gap === "anything")
+  const weak = isSearched ? judgeWeakSettings(cluster, accepted) : { findings: [], doubts: [] }
+  const findings = [
+    ...verdicts.flatMap((verdict) => listBreaches(cluster, verdict, survival)),
+    ...weak.findings,
+    ...(isSearched ? [...listOtherLosses(cluster, survival), ...listKnownBugs(survival)] : []),
+  ]
+  const doubts = new Set([...verdicts.flatMap((one) => one.doubts), ...weak.doubts])
+  return decide({
+    faults: isNamed ? "given" : "search",
+    findings: findings.map((one) => ({ ...one, cluster: cluster.name })),
+    accepted,
+    doubts: [...doubts].map((says): ReportedDoubt => ({ kind: "input", says })),
+    notes: cluster.reading.notes,
+  })
+}
+
+/** The `property` of a requirement's findings. */
+export const propertyOf = (requires: string): string => `survives ${requires}`
+
+const keptRecords = "acknowledged-records-survive"
+const unexplained: Cause = { kind: "within-guarantee" }
+const weakSetting = (loss: WeakSetting["name"] | "weakAcks"): Cause => ({ kind: "weak-setting", loss })
+
+const beyond = {
+  lostDisks: "a record survives a lost disk only if another in-sync replica keeps running with its disk",
+  lostTails:
+    "a record survives a power failure only if an in-sync replica keeps its power, because Kafka does not flush",
+  serverDiskLosses: "ZooKeeper keeps a write only while a majority of its servers has it on disk",
+} as const
+
+const beyondGuarantee = (loss: keyof typeof beyond): Cause => ({ kind: "beyond-guarantee", loss, bound: beyond[loss] })
+
+/** The names under which `survive` accepts a loss. */
+export const lossNames: readonly string[] = [
+  ...["singleReplica", "minIsrOne", "automaticUncleanElections", "ephemeralStorage", "weakAcks"],
+  ...Object.keys(beyond),
+]
+
+/** An outage is one finding, which no name accepts. Lost records are one finding for each cause. */
+function listBreaches(
+  { layout }: InterpretedCluster,
+  { requires, breaches, timeline }: RequirementVerdict,
+  { advice }: Survival,
+): readonly Unplaced[] {
+  const common = {
+    property: propertyOf(requires),
+    requires,
+    timeline,
+    ...(advice?.meets?.includes(requires) && { fix: `Use ${advice.change}` }),
+  }
+  const outages = breaches.filter(({ what }) => what !== "records")
+  const ofOutage = { cause: unexplained, topics: [...new Set(outages.flatMap(({ topics }) => topics))] }
+  return [
+    ...breaches
+      .filter(({ what }) => what === "records")
+      .flatMap((lost) =>
+        explainLoss(layout, requires, lost.topics).map((one) => ({
+          ...common,
+          ...one,
+          says: describeUnmet(requires, [lost], layout),
+        })),
+      ),
+    ...(outages.length === 0 ? [] : [{ ...common, ...ofOutage, says: describeUnmet(requires, outages, layout) }]),
+  ]
+}
+
+/** The causes for which some topics lose a record in a required failure. */
+function explainLoss(
+  layout: InterpretedCluster["layout"],
+  requires: string,
+  topics: readonly string[],
+): readonly Pick<Unplaced, "cause" | "topics">[] {
+  const failure: ClusterFailure = parseFailure(layout, requires)
+  const isEphemeral = layout.servers.some((one) => one.isEphemeral)
+  const ofDisks = beyondGuarantee(isEnsemble(layout) ? "serverDiskLosses" : "lostDisks")
+  const otherwise = isEphemeral ? weakSetting("ephemeralStorage") : failure.losesDisk ? ofDisks : unexplained
+  if (isEnsemble(layout)) return [{ cause: otherwise, topics }]
+  // Where the failure loses a record although all replicas were in sync, a higher minimum would not help.
+  const inSync = checkRequirement(layout, requires, { ...failure, losesDisk: false })
+  const lostInSync = new Set(inSync.breaches.find(({ what }) => what === "records")?.topics)
+  const weak = findWeakLosses(layout).filter(({ kind }) => failure.losesDisk || kind === "failures")
+  const nameFor = (topic: string): WeakSetting["name"] | undefined =>
+    weak.find((one) => one.topics.includes(topic) && (one.name === "minIsrOne") !== lostInSync.has(topic))?.name
+  return [...groupBy(topics, nameFor)].map(([name, same]) => ({
+    cause: name === undefined ? otherwise : weakSetting(name),
+    topics: same,
+  }))
+}
+
+/** The gaps about the settings of topics. */
+const isAboutSettings = (gap: InputGap): boolean => /\.|^(settings|unset|topic |lowest minimum)/.test(gap)
+
+/**
+ * A weak setting is a finding if even the safest cluster that the input allows has it. If only the weakest one has it,
+ * the gaps that allow it are doubts.
+ */
+function judgeWeakSettings(
+  { layout, doubts, extremeCase }: InterpretedCluster,
+  { losses: accepted = [] }: Accepted,
+): { readonly findings: readonly Unplaced[]; readonly doubts: readonly string[] } {
+  if (isEnsemble(layout)) return { findings: [], doubts: [] }
+  const open = doubts.filter(({ gap }) => isAboutSettings(gap))
+  const keysIn = (towards: "safest" | "weakest", some: readonly InputUncertainty[]): readonly string[] =>
+    listWeakSettings(some.length === 0 ? layout : extremeCase({ towards, gaps: some.map(({ gap }) => gap) }))
+      .filter(({ name }) => towards === "safest" || !accepted.includes(name))
+      .flatMap(({ name, topics }) => labelsOf(topics).map((topic) => `${name} ${topic}`))
+  const certain = new Set(keysIn("safest", open))
+  const shown = findWeakLosses(layout)
+    .map((loss) => ({ ...loss, topics: loss.topics.filter((topic) => certain.has(`${loss.name} ${topic}`)) }))
+    .filter(({ topics }) => topics.length > 0)
+  const findings = [...groupBy(shown, ({ name }) => name).values()].map((same) => {
+    const [{ name, kind, timeline }] = same
+    const topics = same.flatMap((one) => one.topics)
+    return {
+      property: keptRecords,
+      says: describeLoss(kind, topics),
+      cause: weakSetting(name),
+      loss: kind,
+      topics,
+      timeline,
+    }
+  })
+  const isOpen = (some: readonly InputUncertainty[]): boolean => {
+    const safest = new Set(keysIn("safest", some))
+    return keysIn("weakest", some).some((key) => !safest.has(key))
+  }
+  const byGap = [...groupBy(open, ({ gap }) => gap).values()]
+  const decisive = byGap.filter(isOpen).flat()
+  const named = isOpen(open) ? (decisive.length > 0 ? decisive : open) : []
+  return { findings, doubts: named.map(({ says }) => says) }
+}
+
+/** The losses that no weak setting of the brokers explains. */
+function listOtherLosses({ layout, release }: InterpretedCluster, { losses, events }: Survival): readonly Unplaced[] {
+  if (isEnsemble(layout)) return []
+  const weak = new Set(findWeakLosses(layout).flatMap(({ topics }) => topics))
+  const safe = listCheckedTopics(layout).filter((topic) => !weak.has(topic.name ?? defaultTopics))
+  const ofSafe = weak.size === 0 ? losses : searchLosses(layout, classifyTopics(safe), events)
+  const causes = { failures: unexplained, lostDisk: beyondGuarantee("lostDisks"), power: beyondGuarantee("lostTails") }
+  const hasWeakAcks = defaultsOfRelease(layout).acks === "1"
+  return [
+    ...ofSafe.flatMap(({ kind, topics, timeline }) =>
+      timeline === null || kind === "acks1"
+        ? []
+        : [
+            {
+              property: keptRecords,
+              says: describeLoss(kind, topics),
+              cause: causes[kind],
+              loss: kind,
+              topics,
+              timeline,
+            },
+          ],
+    ),
+    // No file of a cluster describes its producers, so they have the defaults of its release.
+    ...losses.flatMap(({ kind, topics, timeline }) => {
+      if (timeline === null || kind !== "acks1" || !hasWeakAcks) return []
+      const says = `${describeLoss(kind, topics)}. That is the default of the producer in Kafka ${release}`
+      const fix = "Use acks=all in every producer"
+      return [{ property: keptRecords, says, cause: weakSetting("weakAcks"), fix, loss: kind, topics, timeline }]
+    }),
+  ]
+}
+
+/** A fixed bug counts only if it loses an acknowledged record while all disks stay intact. */
+const listKnownBugs = ({ releaseDefects }: Survival): readonly Unplaced[] =>
+  (releaseDefects?.defects ?? [])
+    .filter(({ fixedIn, losesWithIntactDisks }) => fixedIn === undefined || losesWithIntactDisks)
+    .map(({ id, says, fixedIn }) => ({
+      property: keptRecords,
+      says,
+      cause: { kind: "known-bug", id, fixedIn },
+      topics: [],
+      timeline: null,
+    }))

@@ -1,0 +1,22 @@
+// Drops the values that no result needs, so that no password of a cluster's files can reach an output.
+
+import { type ClusterInput, type ConfiguredProcess, type InputSetting, isUsed } from "../files/setting.ts"
+import { settingTypes } from "./validation/setting-types.ts"
+
+/** The settings with free text that the quorum's checks and the model read. */
+const readAsText =
+  /^(controller\.listener\.names|inter\.broker\.listener\.name|replica\.selector\.class|dataDir|forceSync|quorumListenOnAllIPs)$/
+
+/** A value stays if it is used, or if it has a type that is checked, such as a number. Other settings keep their names. */
+const dropFrom = (kind: ConfiguredProcess["kind"], settings: readonly InputSetting[]): readonly InputSetting[] =>
+  settings.map((one) => {
+    const isRead = isUsed(one.name) || readAsText.test(one.name) || settingTypes[kind].get(one.name) !== undefined
+    return isRead || one.value.trim() === "" ? one : { ...one, value: "(not read)" }
+  })
+
+export const dropUnreadValues = ({ processes, observed, defaults, ...rest }: ClusterInput): ClusterInput => ({
+  ...rest,
+  processes: processes?.map((one) => ({ ...one, settings: dropFrom(one.kind, one.settings) })) ?? [],
+  observed: observed?.map((one) => (one.settings ? { ...one, settings: dropFrom("broker", one.settings) } : one)) ?? [],
+  defaults: dropFrom("broker", defaults ?? []),
+})

@@ -1,0 +1,98 @@
+// Incidents of format 1. One that a person wrote gets Kafka's defaults, so it needs no change. One that Quorate saved
+// omits all that was a default in 0.6.0. It gets a baseline, and the values in which 0.6.0 differed from that baseline.
+
+import { isRecord } from "../../../support/collections.ts"
+import { shapeOf, shapesAt } from "../../../support/shape.ts"
+import { partAt } from "../../../support/validate.ts"
+import type { SpecDocument } from "../../../support/yaml/document.ts"
+import { profileIn, profilePath } from "../../spec/configuration.ts"
+import { collectFacts, listUnused } from "../../spec/given-settings.ts"
+import { lookUpSystem } from "../../spec/model-origin.ts"
+import { normaliseDocument } from "../../spec/normalise.ts"
+import { withValue } from "../../spec/profiled-config.ts"
+import { parseReleaseName } from "../../spec/release-names.ts"
+import type { System } from "../../spec/system.ts"
+import { compareVersions } from "../../spec/versions.ts"
+import type { Migration } from "../../stored/open.ts"
+import { type ConfigValues, fillDefaults, readBaselineValues } from "../../trace/baseline.ts"
+import { formerDefaults, formerProfiles, formerRules } from "./former-values.ts"
+import { combineFormerSettings, listFormerNeeds } from "./implied-values.ts"
+
+const baseline = "defaults-2026"
+
+/** The only constant sign of a saved incident. */
+const savedSign = "# See it happen:"
+
+export const incidentMigrations = (systems: readonly System[]): readonly Migration[] => [
+  (old) => {
+    const { data } = old
+    const isSaved = old.firstLine?.startsWith(savedSign) && isRecord(data) && !("baseline" in data || "extends" in data)
+    const system = isSaved ? lookUpSystem(systems, data.model) : undefined
+    return system !== undefined && Object.hasOwn(formerRules, system.name) ? addFormerValues(old, system) : old
+  },
+]
+
+/** A file with an invalid configuration stays as it is, so that its reader reports the error. */
+function addFormerValues(old: SpecDocument, system: System): SpecDocument {
+  const shape = shapeOf(system.config)
+  const written = partAt(system.name === "zookeeper" ? old.data : addTopics(old.data), ["config"]) ?? {}
+  const read = normaliseDocument(
+    { ...old, data: { config: written } },
+    { properties: { config: shape } },
+    system.knownSettings ?? [],
+  )
+  const stated = partAt(read.data, ["config"])
+  const release = profileIn(system, stated)
+  const profile = release === null ? undefined : findFormerProfile(release, system)
+  if (read.conflicts.length > 0 || (release !== null && profile === undefined)) return old
+
+  const version = profile === undefined ? undefined : formerProfiles[system.name]?.[profile]
+  const named = profile === undefined ? stated : withValue(stated, profilePath(system) ?? [], profile)
+  const words = listWords(old.data)
+  const withNeeds = system.name === "zookeeper" ? named : fillDefaults(named, listFormerNeeds(named, words))
+  const fits = (id: string): boolean =>
+    shapesAt(shape, id.split(".")).length > 0 &&
+    (!id.startsWith("transactions.") || partAt(withNeeds, ["transactions"]) !== undefined)
+  const rules = Object.entries({ ...formerDefaults, ...listFormerRules(system, version) }).filter(([id]) => fits(id))
+  const withRules = fillDefaults(withNeeds, Object.fromEntries(rules))
+  const facts = collectFacts(fillDefaults(withRules, readBaselineValues(baseline, system.name, withRules)), read)
+  const combined =
+    system.name === "zookeeper" ? {} : combineFormerSettings(facts, { model: system.name, version, words })
+  const config = [
+    ...Object.entries(combined).map(([id, value]) => ({ at: id.split("."), value })),
+    // The reader names the settings that the model does not use.
+    ...listUnused(read.given),
+  ].reduce((all, { at, value }) => withValue(all, at, value), withRules)
+  // The typed texts have been read, and would replace the values that have changed.
+  return { ...old, place: read.place, typed: () => undefined, data: { ...(old.data as object), baseline, config } }
+}
+
+/** The words of a file's events: their names and their arguments. */
+const listWords = (data: unknown): readonly string[] => JSON.stringify(partAt(data, ["events"])).match(/[\w.-]+/g) ?? []
+
+/** Quorate lists the topics in each file that it saves. If a user has removed them, `payments` was a topic of its own shape. */
+function addTopics(data: unknown): unknown {
+  const config = partAt(data, ["config"])
+  if ((partAt(config, ["kafka", "topics"]) ?? partAt(config, ["kafka.topics"])) !== undefined) return data
+  const payments = { partitions: 2, replicationFactor: 2, minInsyncReplicas: 1, startIndex: 1 }
+  const hasPayments = listWords(data).some((word) => /^payments(-\d+)?$/.test(word))
+  return withValue(data, ["config", "kafka", "topics"], { orders: {}, ...(hasPayments && { payments }) })
+}
+
+/** The profile that a release ran as. */
+function findFormerProfile(given: string, { name: model }: System): string | undefined {
+  const product = model === "zookeeper" ? model : "kafka"
+  const { version } = parseReleaseName(given) ?? {}
+  const all = Object.entries(formerProfiles[model] ?? {})
+  if (version === undefined) return undefined
+  const exact = all.find(([name]) => name === `${product}-${version}`)
+  return (exact ?? all.findLast(([, release]) => compareVersions(release, version) <= 0))?.[0]
+}
+
+const listFormerRules = ({ name }: System, version: string | undefined): ConfigValues =>
+  Object.fromEntries(
+    (formerRules[name] ?? []).filter(
+      ([, , first, last]) =>
+        version !== undefined && compareVersions(first, version) <= 0 && compareVersions(version, last) <= 0,
+    ),
+  )

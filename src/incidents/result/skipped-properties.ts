@@ -1,0 +1,18 @@
+import type { Property } from "../../engine/index.ts"
+import { type AllowedLosses, withAllowedLosses } from "../../formats/spec/allowed-losses.ts"
+import type { Trace } from "../../formats/trace/read.ts"
+import { partAt } from "../../support/validate.ts"
+
+/**
+ * Applies the property names under `allowedLosses` of a file, which skip those properties after a fault. What `affected`
+ * accepts stays checked, so that the result can name it.
+ */
+export function withSkippedProperties(
+  { system, model }: Pick<Trace, "system" | "model">,
+  data: unknown,
+  properties: readonly Property<object>[],
+): readonly Property<object>[] {
+  const entries = Object.entries((partAt(data, ["allowedLosses"]) ?? {}) as AllowedLosses)
+  const named = entries.map(([key, names]) => [key, names.filter((name) => name !== "affected")])
+  return entries.length === 0 ? properties : withAllowedLosses(system, model, properties, Object.fromEntries(named))
+}

@@ -1,0 +1,31 @@
+// Which events of a simulation are the user's own, and which ones `clusterRuns` has generated.
+
+import { listLinks, type SimulationLink } from "./links.ts"
+import type { Variation } from "./run-start.ts"
+
+/** How a run was generated. */
+export interface Provenance {
+  /** The events that the user has given a weight. */
+  readonly wanted: readonly string[]
+  readonly variation: Variation
+  /** Whether the user has left the option `search` out. */
+  readonly isDefaultSearch: boolean
+  /** The end of the events that were not generated, because the run starts from a simulation. Without any, the start. */
+  readonly given: SimulationLink
+}
+
+export const provenances = new WeakMap<SimulationLink, Provenance>()
+
+/** Undefined if all events are the user's own. A test can add events to a generated run, which stays a generated one. */
+export function provenanceOf(link: SimulationLink): Provenance | undefined {
+  const generated = listLinks(link).findLast((one) => provenances.has(one) && one.before !== undefined)
+  return provenances.get(generated ?? link)
+}
+
+/** For a failure of the user's own assertion, which may expect fewer types of events. */
+export const describeSearch = (link: SimulationLink): readonly string[] =>
+  provenanceOf(link)?.isDefaultSearch
+    ? [
+        'The full search generated this run. For only crashes, network partitions and topic changes, give clusterRuns { search: "basic" }',
+      ]
+    : []

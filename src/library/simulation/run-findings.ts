@@ -1,0 +1,52 @@
+// What the events of a simulation have harmed, and why. `replay` derives its findings with the same function.
+
+import type { Property } from "../../engine/index.ts"
+import type { RunCluster, RunFinding } from "../../incidents/findings/evidence.ts"
+import { listFindings } from "../../incidents/findings/find.ts"
+import type { AppliedEvent } from "../../incidents/run/simulation.ts"
+import { cached } from "../../support/collections.ts"
+import { guaranteesOf } from "./guarantees.ts"
+import { judgeEvents, judgeRun, listApplied, type RunFindings, withSettling } from "./judge-run.ts"
+import type { SimulationLink } from "./links.ts"
+import type { Prepared } from "./setup.ts"
+
+/** Whether no setting and no fault explains a finding, so that it is either a known bug or a new one. */
+export const isUnexplained = ({ cause }: RunFinding): boolean => cause.kind === "within-guarantee"
+
+const byLink = new WeakMap<SimulationLink, readonly RunFinding[]>()
+
+/** No known bug is named yet. */
+export const findingsOf = (link: SimulationLink): readonly RunFinding[] =>
+  cached(byLink, link, () => {
+    const { prepared } = link
+    const cluster = { ...prepared.plan.ample, properties: guaranteesOf(prepared).properties }
+    return explainRun(prepared, cluster, listApplied(link), judgeRun(link))
+  })
+
+/** Whether a run shows a bug, known or not. */
+export const showsBug = (link: SimulationLink): boolean =>
+  judgeRun(link).violations.length > 0 && findingsOf(link).some(isUnexplained)
+
+/** The findings of a run in some build of a setup's cluster. */
+export function explainRun(
+  { named }: Prepared,
+  cluster: RunCluster & { readonly properties: readonly Property<object>[] },
+  run: readonly AppliedEvent[],
+  { violations, notices }: RunFindings,
+): readonly RunFinding[] {
+  const whole = withSettling(run)
+  const steps = whole.flatMap((one) => one.steps)
+  const states = [cluster.model.initial, ...whole.flatMap((one) => one.states)]
+  const isChecked = ({ property, violation }: RunFinding): boolean =>
+    violation !== undefined
+      ? violations.some((one) => one.property === property)
+      : cluster.properties.some(({ name }) => name === property)
+  const evidence = { cluster, steps, states, notices, named }
+  const found = listFindings({ ...evidence, violations }).filter((one) => !named.includes("none") || isChecked(one))
+  if (violations.every(({ healing }) => healing) || found.some(isUnexplained)) return found
+  // Liveness is not checked after a violation, but the cluster must recover from what a fault has cost by design.
+  const liveness = cluster.properties.filter(({ kind }) => kind === "afterHealing")
+  const stalls = judgeEvents(liveness, run).violations
+  const ofStalls = stalls.length === 0 ? [] : listFindings({ ...evidence, violations: stalls })
+  return [...found, ...ofStalls.filter(({ violation }) => violation?.healing)]
+}

@@ -1,0 +1,96 @@
+// Saves a simulation as an incident file. Like a trace, the file has a baseline and all values that differ from it, so
+// it keeps its meaning under later defaults.
+
+import { isObject, sameData } from "../../engine/data.ts"
+import { replacedRules } from "../../formats/spec/extension.ts"
+import { listUnused } from "../../formats/spec/given-settings.ts"
+import { withValue } from "../../formats/spec/profiled-config.ts"
+import { formatName } from "../../formats/stored/formats.ts"
+import { type ConfigValues, toStoredForm } from "../../formats/trace/baseline.ts"
+import { replayArguments } from "../../formats/trace/module.ts"
+import { saveInFolder } from "../../formats/trace/write.ts"
+import { planIncident } from "../../incidents/plan/plan.ts"
+import { readIncidentFile } from "../../incidents/read/incident-file.ts"
+import { formatCommandLine } from "../../support/command-line.ts"
+import { QuorateError } from "../../support/errors.ts"
+import type { DataPath } from "../../support/problem.ts"
+import { dropSecrets } from "../../support/secrets/drop.ts"
+import { partAt } from "../../support/validate.ts"
+import { createDocument } from "../../support/yaml/document.ts"
+import { loadYaml } from "../../support/yaml/library.ts"
+import { clusterSettles } from "./judge-run.ts"
+import { linkOf, type SimulationLink } from "./links.ts"
+import { type AnySimulation, findViolatedProperty } from "./readers.ts"
+
+/**
+ * Saves a simulation as an incident file in `folder`, and returns its path. `quorate replay` shows it, and `assertTraces` runs it again.
+ * @example saveIncident(cluster, "traces")
+ */
+export function saveIncident(cluster: AnySimulation, folder: string): string {
+  const link = linkOf(cluster, "saveIncident")
+  return writeIncident(link, folder, { violated: findViolatedProperty(link), needsCheck: false })
+}
+
+/** `needsCheck` says that only a test's own check fails on it. */
+export function writeIncident(
+  link: SimulationLink,
+  folder: string,
+  { violated, needsCheck }: { readonly violated: string | undefined; readonly needsCheck: boolean },
+): string {
+  const { events } = link.cluster
+  if (events.length === 0) throw new QuorateError("USAGE", "saveIncident: expected a cluster after at least one event")
+  const property = violated === clusterSettles.name ? undefined : violated
+  const { setup, plan } = link.prepared
+  const { system } = plan.ample
+  const rules = replacedRules(system)
+  const properties = (system.extension?.properties ?? []).flatMap(({ name }) => (name === property ? name : []))
+  const module = rules.length + properties.length === 0 ? undefined : { rules: [...rules], properties }
+  const data = {
+    format: formatName("incident"),
+    ...describeCluster(link),
+    allowedLosses: setup.allowedLosses,
+    knownBugs: setup.knownBugs,
+    module,
+    property,
+    ...(needsCheck && { failsCheck: true }),
+    events,
+  }
+  const text = loadYaml().stringify(JSON.parse(JSON.stringify(data)), { compat: "yaml-1.1" })
+  const command = (path: string): string => formatCommandLine("quorate", ...replayArguments({ module }, path))
+  return saveInFolder(
+    folder,
+    property ?? "incident",
+    (path) => `# See it happen: ${command(path).replaceAll("\n", " ")}\n${text}`,
+  )
+}
+
+/** The keys that give the simulation's cluster. Its events need no budgets. */
+function describeCluster({ prepared: { plan }, cluster: { events } }: SimulationLink): object {
+  const { system, config } = plan.ample
+  const { baseline, config: differing } = toStoredForm(system.name, config)
+  const { budgets: _, ...settings } = differing
+  const keys = { model: system.name, baseline, config: settings }
+  // A replay adds what the events seem to need, unless the file has a value there, even that of the baseline.
+  const file = readIncidentFile(createDocument({ ...keys, events }, "saveIncident"), plan.options.systems)
+  const replayed = planIncident(file, { ...plan.options, needs: undefined }).ample.config
+  const pinned = listDifferences(config, replayed).filter(([key]) => key !== "budgets")
+  const values = [
+    ...pinned.map((at) => ({ at, value: partAt(config, at) })),
+    // A replay must doubt its result too, if the model ignores a setting that can change it.
+    ...listUnused(plan.settings.given).filter(({ matters }) => matters),
+  ]
+  return {
+    ...keys,
+    config: dropSecrets(values.reduce<unknown>((all, { at, value }) => withValue(all, at, value), settings)),
+  }
+}
+
+/** The paths at which `wanted` has a value, and `found` has another. */
+const listDifferences = (wanted: unknown, found: unknown, above: DataPath = []): readonly DataPath[] =>
+  isObject(wanted) && !Array.isArray(wanted)
+    ? Object.entries(wanted as ConfigValues).flatMap(([key, part]) =>
+        listDifferences(part, partAt(found, [key]), [...above, key]),
+      )
+    : sameData(wanted, found)
+      ? []
+      : [above]

@@ -1,0 +1,27 @@
+// The run with which a suite shows what a weak setting costs.
+
+import type { KafkaConfig } from "../../incidents/plan/cluster.ts"
+import { isKafkaState } from "../../incidents/result/loss-watch.ts"
+import { listWeakScripts } from "../../incidents/weak-scripts.ts"
+import type { LossName } from "../../report/losses.ts"
+import { partAt } from "../../support/validate.ts"
+import { isStrictAbout, type Strictness } from "../strictness.ts"
+import { linkOf } from "./links.ts"
+import type { RunStart } from "./run-start.ts"
+import { stepIfPossible } from "./shrink-run.ts"
+import type { Simulation } from "./simulate.ts"
+
+/** Aims at a weak setting whose losses would fail the suite. It takes only events with a weight, and none if there is no such setting. */
+export function drawAimedRun({ start, weights }: RunStart, hasRaces: boolean, strict: Strictness): Simulation {
+  const { state } = start
+  const { plan, accepted, failOn } = linkOf(start, "step").prepared
+  if (!isKafkaState(state)) return start
+  const kafka = partAt(plan.ample.config, ["kafka"]) as KafkaConfig
+  const fails = (loss: LossName): boolean =>
+    !accepted.losses?.includes(loss) ||
+    [strict, failOn].some((one) => isStrictAbout(one, { property: loss, cause: { kind: "weak-setting", loss } }))
+  const isAllowed = (event: string): boolean =>
+    weights[event.split(" ")[0] ?? ""] !== undefined && (hasRaces || !event.includes(" until "))
+  const script = listWeakScripts(kafka, state).find(({ loss, items }) => fails(loss) && items.flat().every(isAllowed))
+  return (script?.items ?? []).reduce(stepIfPossible, start)
+}

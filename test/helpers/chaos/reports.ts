@@ -1,0 +1,12 @@
+import type { ChaosReport, ShrunkFailure } from "../../../src/commands/chaos/types.ts"
+import { decide } from "../../../src/report/decide.ts"
+
+/** The report of a check with these failures and doubts. */
+export const chaosReportOf = (
+  findings: readonly ShrunkFailure[],
+  { doubts, ...parts }: Partial<ChaosReport> = {},
+): ChaosReport => ({
+  ...decide({ faults: "search", findings, doubts }),
+  ...{ checks: {}, fired: {}, runs: 2, seed: 1, seconds: 1 },
+  ...parts,
+})

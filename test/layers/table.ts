@@ -43,6 +43,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["formats/stored", "", "The numbers of the stored formats, and the door through which files open"],
   ["formats/spec", "formats/stored", "Scenarios, rules, bugs and profiles"],
   ["formats/migrations/trace", "formats/spec", "Traces of earlier versions"],
+  ["formats/migrations/steps", "model", "Steps of stored traces that only earlier models allowed"],
   ["formats/trace", "formats/stored formats/spec formats/migrations/trace", "Traces, and their timelines"],
   ["formats/migrations/incident", "formats/stored formats/spec formats/trace", "Incidents that earlier versions saved"],
   ["formats/migrations/chaos", "formats/stored", "Saved failures and option files of earlier versions"],
@@ -58,7 +59,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["search", "engine formats report support", "The search of `check`: strategies, coverage, known bugs and shrinking"],
   [
     "properties",
-    "engine model oracle/history formats/spec/system report/losses report/report support/collections support/errors",
+    "engine model oracle/history formats/spec/system formats/migrations/steps report/losses report/report support/collections support/errors",
     "Properties and mutants",
   ],
   ["properties/suites", "quorate vitest fast-check", "Short suites, as a user writes them"],

@@ -139,8 +139,6 @@
 
 - kind: not compared
   because: Only a served cluster, an incident or another command takes this path
-  files:
-    - kraft/former-steps.ts
   branches:
     broker/actions/brokers/data-loss.ts:
       - loseData, if kafka.isServed

@@ -18,9 +18,8 @@
       - "RestartControllerWithMembers.guard, unless canRestart(kraft, { ...voterIn(state, voter), isUp: false })"
 
 - kind: not compared
-  because: It converts the steps of old traces, or describes a stuck election
+  because: It describes a stuck election
   files:
-    - kraft/quorum/former-steps.ts
     - kraft/quorum/stuck-election.ts
 
 - kind: not compared

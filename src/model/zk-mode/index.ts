@@ -10,7 +10,6 @@
 
 export { type ClusterConfig, clusterConfig, noBudgets } from "./config.ts"
 export type { StoredPartition, StoredTopic } from "./controller/state.ts"
-export { replaceFormerStep } from "./former-steps.ts"
 export { metadataIn, metadataInZooKeeper } from "./metadata-in-zookeeper.ts"
 export { cluster, clusterTransactions } from "./model.ts"
 export { paths } from "./paths.ts"

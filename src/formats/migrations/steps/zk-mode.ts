@@ -1,10 +1,10 @@
 /** Quorate 0.5.0 and earlier began a deletion without a write to ZooKeeper. Their traces lack the steps of that write. */
 
-import type { Step } from "../../engine/index.ts"
-import { brokerProcess } from "../broker/names.ts"
-import { linkName } from "../network/state.ts"
-import { serverProcess } from "../zookeeper/index.ts"
-import type { ClusterState } from "./state.ts"
+import type { Step } from "../../../engine/index.ts"
+import { brokerProcess } from "../../../model/broker/names.ts"
+import { linkName } from "../../../model/network/state.ts"
+import type { ClusterState } from "../../../model/zk-mode/state.ts"
+import { serverProcess } from "../../../model/zookeeper/index.ts"
 
 /**
  * Called when an old trace is read, for a step that today's model refuses. If the controller is still taking replicas

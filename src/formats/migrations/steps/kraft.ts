@@ -1,10 +1,10 @@
 /** Quorate 0.4.0 and earlier allowed some steps of brokers that Kafka does not take. Their traces still have them. */
 
-import type { Step } from "../../engine/index.ts"
-import type { ReplicaPair } from "../broker/actions/participants.ts"
-import { type BrokerId, replicaName } from "../broker/index.ts"
-import { replaceFormerQuorumStep } from "./quorum/former-steps.ts"
-import type { KraftCluster } from "./state.ts"
+import type { Step } from "../../../engine/index.ts"
+import type { ReplicaPair } from "../../../model/broker/actions/participants.ts"
+import { type BrokerId, replicaName } from "../../../model/broker/index.ts"
+import type { KraftCluster } from "../../../model/kraft/state.ts"
+import { replaceFormerQuorumStep } from "./quorum.ts"
 
 /**
  * Called when an old trace is read, for a step that today's model refuses. Returns the steps to run in its place, which

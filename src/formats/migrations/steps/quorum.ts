@@ -1,8 +1,8 @@
 /** Quorate 0.4.0 and earlier allowed some steps of the quorum that Kafka does not take. Their traces still have them. */
 
 import type { Step } from "../../../engine/index.ts"
-import type { KraftCluster } from "../state.ts"
-import { type Exchange, isCampaigning, type Voter, type VoterChoice } from "./voters.ts"
+import { type Exchange, isCampaigning, type Voter, type VoterChoice } from "../../../model/kraft/quorum/voters.ts"
+import type { KraftCluster } from "../../../model/kraft/state.ts"
 
 /**
  * Called when an old trace is read, for a step that today's model refuses. Returns the steps to run in its place, which

@@ -94,3 +94,9 @@ kafka:
   expect(dropped).not.toContain("old")
   expect(dropSecrets(parseText(text, "a.yaml").data)).toEqual({ token: "abc", kafka })
 })
+
+test("the rest of a password after a comma is not repeated as a key", () => {
+  const read = () => parseText("kafka: { ssl.key.password: made,up-tail,more, brokers: 3 }", "s.yaml")
+  expect(read).toThrow("expected quotes around the value of ssl.key.password")
+  expect(read).not.toThrow(/up-tail|more/)
+})

@@ -10,7 +10,7 @@ import { type ErrorCode, invariant } from "../errors.ts"
 import { readText } from "../file.ts"
 import { packageRoot } from "../package-root.ts"
 import { type DataPath, formatPath, type InputProblem, inputError } from "../problem.ts"
-import { findSecretsInData, findSecretsInText } from "../secrets/find.ts"
+import { findSecretsInData, findSecretsInText, isSecretName } from "../secrets/find.ts"
 import { rememberSecrets } from "../secrets/known.ts"
 import { guardYaml } from "./guard.ts"
 import { loadYaml } from "./library.ts"
@@ -167,9 +167,16 @@ class NodeReader {
   #map(pairs: readonly Pair<Node, Node | null>[], path: DataPath): Record<string, unknown> {
     const data: Record<string, unknown> = {}
     const lines = new Map<string | null, number>()
+    let previous = ""
     for (const { key, value } of pairs) {
       const from = start(key) ?? start(value) ?? 0
+      // In braces, a comma ends a value without quotes. The rest reads as a key, which no message may repeat.
+      if (value === null && isSecretName(previous)) {
+        this.#refuse(from, `expected quotes around the value of ${previous}, because it has a comma`)
+        continue
+      }
       const name = nameOf(key)
+      previous = name ?? ""
       if (name === null) this.#refuse(from, "expected a plain name as the key, found something else")
       else if (spaceLookalike.test(name))
         this.#refuse(from, `expected plain spaces, found others around ${name.trim()}`)

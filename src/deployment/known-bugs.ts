@@ -27,24 +27,27 @@ export interface ReleaseBugs {
 interface ReleaseBug extends Pick<CatalogueBug, "id" | "says" | "isPredicted" | "evidence"> {
   /** The next release with the fix that can run the same cluster. */
   readonly fixedIn?: string | undefined
-  /** Whether its counterexample loses an acknowledged record or write, although no disk fails or loses anything. */
-  readonly losesWithIntactDisks: boolean
+  /** Whether its counterexample loses an acknowledged record or write, with no more faults of disks than one lost disk of a broker. */
+  readonly losesWithinGuarantee: boolean
 }
 
-type ReadBug = CatalogueBug & Pick<ReleaseBug, "losesWithIntactDisks">
+type ReadBug = CatalogueBug & Pick<ReleaseBug, "losesWithinGuarantee">
 
 const folder = join(packageRoot, "spec/bugs")
 
 const readBugs = (pattern: RegExp): readonly ReadBug[] =>
   readEntriesWith(pattern, folder).map((entry) => ({
     ...toCatalogueBug(entry),
-    losesWithIntactDisks:
+    losesWithinGuarantee:
       "document" in entry &&
       /acknowledged-(records|writes)/.test(entry.property) &&
-      !diskBudgets.some((budget) => partAt(entry.document.data, ["config", "budgets", budget])),
+      Object.entries(diskFaultsMax).every(
+        ([budget, most]) => Number(partAt(entry.document.data, ["config", "budgets", budget]) ?? 0) <= most,
+      ),
   }))
 
-const diskBudgets = ["lostDisks", "lostTails", "diskFailures", "serverDiskLosses"]
+/** The other faults need what the files seldom show, such as several log directories, or are beyond the guarantee. */
+const diskFaultsMax = { lostDisks: 1, lostTails: 0, diskFailures: 0, serverDiskLosses: 0 }
 
 /** Says what is wrong if the catalogue has no bug with exactly this id. */
 export function checkBugId(id: string): string | undefined {
@@ -87,6 +90,6 @@ export const findEnsembleBugs = ({ release }: InterpretedCluster): ReleaseBugs |
 
 const summarizeBugs = (all: readonly ReadBug[], release: ProductRelease): readonly ReleaseBug[] =>
   (listBugsInRelease(all, release) as readonly ReadBug[]).map((bug) => {
-    const { id, says, isPredicted, evidence, losesWithIntactDisks } = bug
-    return { id, says, isPredicted, evidence, fixedIn: findUpgrade(bug, release), losesWithIntactDisks }
+    const { id, says, isPredicted, evidence, losesWithinGuarantee } = bug
+    return { id, says, isPredicted, evidence, fixedIn: findUpgrade(bug, release), losesWithinGuarantee }
   })

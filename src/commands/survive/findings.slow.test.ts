@@ -34,6 +34,7 @@ const inputs = {
   safe: compose(nodes(three)),
   "safe, without eligible leader replicas": compose(nodes(three, {}, "3.9.1")),
   "safe, with ZooKeeper": compose(withZooKeeper(3, threeReplicas, "confluentinc/cp-kafka:7.9.2")),
+  "Kafka 3.6.2": compose(nodes(three, {}, "3.6.2")),
   "minimum 1": compose(nodes(separate, minIsrOne)),
   "minimum 1 on combined nodes": compose(nodes(three, minIsrOne)),
   "minimum 1 of five replicas": compose(
@@ -79,6 +80,7 @@ test.each<[keyof typeof inputs, string | undefined, SurviveReport["verdict"], re
   ["an unknown minimum", undefined, "undecided", []],
   ["an unknown minimum", "a disk", "undecided", []],
   ["a listing without the offsets", undefined, "undecided", []],
+  ["Kafka 3.6.2", undefined, "violated", ["KAFKA-15221"]],
   ["Kafka 0.10.2", undefined, "violated", ["weakAcks", "KAFKA-7128", "KAFKA-7164", "KIP-101"]],
 ])("%s, requiring %s, is %s because of %j, and the worst mark is the exit code", (name, requires, verdict, causes) => {
   const words = requires === undefined ? [] : ["--require", requires]

@@ -211,10 +211,10 @@ function listOtherLosses({ layout, release }: InterpretedCluster, { losses, even
   ]
 }
 
-/** A fixed bug counts only if it loses an acknowledged record while all disks stay intact. */
+/** A fixed bug counts only if it loses an acknowledged record in a case that Kafka's guarantee covers. */
 const listKnownBugs = ({ releaseDefects }: Survival): readonly Unplaced[] =>
   (releaseDefects?.defects ?? [])
-    .filter(({ fixedIn, losesWithIntactDisks }) => fixedIn === undefined || losesWithIntactDisks)
+    .filter(({ fixedIn, losesWithinGuarantee }) => fixedIn === undefined || losesWithinGuarantee)
     .map(({ id, says, fixedIn }) => ({
       property: keptRecords,
       says,

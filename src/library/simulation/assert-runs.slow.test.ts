@@ -168,6 +168,13 @@ describe("a weak setting", () => {
     expect(assertRuns(withDisks, once).verdict).toBe("passed")
   })
 
+  test("fails a suite whose runs come from chain", () => {
+    const runs = fc
+      .constantFrom(1)
+      .chain((minimum) => clusterRuns({ ...recommended, config: { kafka: { "min.insync.replicas": minimum } } }))
+    expect(() => assertRuns(runs, once)).toThrow("minIsrOne")
+  })
+
   test("that is only a guess leaves the suite undecided", () => {
     expect(suiteOf({ model: "kraft", config: { kafka: { "min.insync.replicas": 2 } } })).toThrow(
       /^\? undecided.*\nBut the result depends on default.replication.factor/,

@@ -15,7 +15,7 @@ import { formatCount } from "../../support/text.ts"
 import { type CheckOptions, commonOptions, readCheckOptions } from "../check-options.ts"
 import { describeUndecided, toReported } from "../trust.ts"
 import { assertBatch } from "./assert-batch.ts"
-import { twins } from "./cluster-runs.ts"
+import { findTwins } from "./cluster-runs.ts"
 import type { SimulatedModel } from "./events.ts"
 import { RuleEvidence } from "./rule-evidence.ts"
 import { type Cover, RunCounts } from "./run-counts.ts"
@@ -86,7 +86,7 @@ function runSuite(runs: AnyArbitrary<Simulation>, given: AssertRunsOptions): Run
   const suite = { judge: new SuiteJudge(strict), evidence: new RuleEvidence(), traceDir }
   const { judge, evidence } = suite
   const counts = new RunCounts(cover as Cover)
-  const { aim, racing: twin } = twins.get(runs) ?? {}
+  const { aim, racing: twin } = findTwins(runs) ?? {}
   const firstSeed =
     aim === undefined || path !== undefined
       ? given.seed

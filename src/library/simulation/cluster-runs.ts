@@ -3,6 +3,7 @@
 // A simulation is generated event by event, so each event fits the cluster that it meets. It shrinks as plain data: a candidate is a
 // setup and a list of events, which run again from the last cluster that they share with the failing run.
 
+import * as fc from "fast-check"
 import type { Chance } from "../../engine/index.ts"
 import { newChance } from "../../engine/random/generate/chance.ts"
 import {
@@ -23,7 +24,7 @@ import type { EventName, EventsOf, SimulatedModel } from "./events.ts"
 import { favourSmall } from "./favour-small.ts"
 import { endOf, isSimulation, linkOf } from "./links.ts"
 import { searchNearDifference } from "./near-differences.ts"
-import { provenanceOf, provenances } from "./provenance.ts"
+import { type Provenance, provenanceOf, provenances } from "./provenance.ts"
 import { readSetup, type SetupOrScenario } from "./read-setup.ts"
 import { type Origin, RunStarts, unvaried, type Variation } from "./run-start.ts"
 import { type GeneratedRun, listSmallerRuns, type RunSource } from "./shrink-run.ts"
@@ -103,7 +104,21 @@ interface Twins {
   readonly racing: AnyArbitrary<Simulation> | undefined
 }
 
-export const twins = new WeakMap<object, Twins>()
+const twins = new WeakMap<object, Twins>()
+
+/**
+ * An arbitrary that `chain`, `oneof` or the like has derived is unknown. Its runs still know their setups, so each is
+ * generated, and then replaced. Runs that `clusterRuns` has not generated have only the user's own events.
+ */
+export function findTwins(runs: AnyArbitrary<Simulation>): Twins | undefined {
+  const known = twins.get(runs)
+  if (known !== undefined) return known
+  const provenanceOfRun = (run: unknown): Provenance | undefined =>
+    isSimulation(run) ? provenanceOf(linkOf(run, "step")) : undefined
+  const sample = fc.sample(runs as unknown as fc.Arbitrary<unknown>, { seed: 1, numRuns: 1, examples: [] })
+  if (!sample.some(provenanceOfRun)) return undefined
+  return { aim: (strict) => mapArbitrary(runs, (run) => provenanceOfRun(run)?.aim(strict) ?? run), racing: undefined }
+}
 
 /**
  * A fast-check arbitrary of simulations: a setup after random failures, network partitions, requests and topic changes. It generates only
@@ -193,13 +208,14 @@ function generateRuns(
   const starts = new RunStarts("clusterRuns", weights, isFull)
   const arbitrary = (isArbitrary(origins) ? origins : undefined) as AnyArbitrary<Origin> | undefined
 
+  const aimIn = (origin: Drawn<Origin, unknown>, variation: Variation, strict: Strictness): GeneratedRun => ({
+    value: drawAimedRun(starts.start(origin.value, variation), isFull && fast > 0, strict),
+    context: { origin, variation },
+  })
+
   function drawIn(origin: Drawn<Origin, unknown>, variation: Variation, chance: Chance): GeneratedRun {
+    if (typeof style === "object") return aimIn(origin, variation, style.strict)
     const start = starts.start(origin.value, variation)
-    if (typeof style === "object")
-      return {
-        value: drawAimedRun(start, isFull && fast > 0, style.strict),
-        context: { origin, variation },
-      }
     const drawCount = (limit: number): number => limit - chance.below(Math.floor(limit / 2) + 1)
     const { isAboutQuorum = false, focus } = variation
     const drawWithRaces = (racing: RacingOptions): Simulation =>
@@ -213,6 +229,7 @@ function generateRuns(
 
   function withProvenance(run: GeneratedRun): GeneratedRun {
     const { origin, variation } = run.context
+    const { guessed } = variation
     const start = linkOf(starts.start(origin.value, variation).start, "step")
     const earlier = isSimulation(origin.value) ? provenanceOf(linkOf(origin.value, "step")) : undefined
     provenances.set(linkOf(run.value, "step"), {
@@ -220,6 +237,7 @@ function generateRuns(
       variation,
       isDefaultSearch: options.search === undefined,
       given: earlier?.given ?? start,
+      aim: (strict) => withProvenance(aimIn(origin, { ...unvaried, ...(guessed && { guessed }) }, strict)).value,
     })
     return run
   }

@@ -1,7 +1,9 @@
 // Which events of a simulation are the user's own, and which ones `clusterRuns` has generated.
 
+import type { Strictness } from "../strictness.ts"
 import { listLinks, type SimulationLink } from "./links.ts"
 import type { Variation } from "./run-start.ts"
+import type { Simulation } from "./simulate.ts"
 
 /** How a run was generated. */
 export interface Provenance {
@@ -12,6 +14,8 @@ export interface Provenance {
   readonly isDefaultSearch: boolean
   /** The end of the events that were not generated, because the run starts from a simulation. Without any, the start. */
   readonly given: SimulationLink
+  /** The run that shows what a weak setting of the same setup costs. */
+  aim(strict: Strictness): Simulation
 }
 
 export const provenances = new WeakMap<SimulationLink, Provenance>()

@@ -80,6 +80,14 @@ describe("one random run is enough", () => {
     ["singleReplica", { kafka: { "default.replication.factor": 1, "min.insync.replicas": 1 }, budgets: lostDisk }],
     ["minIsrOne", { ...minIsrOne, budgets: { ...lostDisk, controlledShutdowns: 2 } }],
     ["minIsrOne", { ...minIsrOne, budgets: { ...lostDisk, brokerCrashes: 3 } }],
+    [
+      "minIsrOne",
+      {
+        kafka: three,
+        vary: { minimum: [{}, { "kafka.min.insync.replicas": 1 }] },
+        budgets: { ...lostDisk, brokerCrashes: 3 },
+      },
+    ],
     ["minIsrOne", { ...minIsrOne, budgets: { ...lostDisk, slowFollowers: 2 } }],
     [
       "automaticUncleanElections",

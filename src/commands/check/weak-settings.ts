@@ -1,11 +1,18 @@
 // Random runs can miss the few events that a weak setting does not survive. So no random search passes before it has
-// tried those in the scenario's own cluster. They depend on no seed, and `merge` tries them for its shards.
+// tried those in each cluster that has such a setting. They depend on no seed, and `merge` tries them for its shards.
 
 import { findSafetyViolation } from "../../engine/first-unsafe.ts"
 import type { Report } from "../../engine/index.ts"
 import { newPropertyChecker } from "../../engine/property-checker.ts"
 import { type Scenario, withConfig } from "../../formats/spec/scenario.ts"
-import { requireCluster, type SearchFinding, scenarioSpec } from "../../search/clusters/build.ts"
+import { tryOverrides } from "../../formats/spec/variations.ts"
+import {
+  type ClusterSpec,
+  listClusterSettings,
+  requireCluster,
+  type SearchFinding,
+  scenarioSpec,
+} from "../../search/clusters/build.ts"
 import { newSearchContext } from "../../search/context.ts"
 import { failsSearch, findCauseByDesign } from "../../search/leniency.ts"
 import { isSafety } from "../../search/plan.ts"
@@ -22,7 +29,7 @@ export function tryWeakSettings<R extends EngineResult>(scenario: Scenario, cont
   if (!isWholeSearch || report.violation !== undefined || context.watch.stopped() === "interrupted") return outcome
   const counterexample = findLoss(scenario, context, outcome)
   if (counterexample === undefined) return outcome
-  const { config, model, settings, violation } = counterexample
+  const { config, model, properties, settings, violation } = counterexample
   const violate = <T extends Report>(passed: T): T => ({
     ...passed,
     verdict: "violated",
@@ -35,37 +42,66 @@ export function tryWeakSettings<R extends EngineResult>(scenario: Scenario, cont
     ...outcome,
     scenario: withConfig(scenario, config, model),
     changed: settings,
+    properties: [
+      ...outcome.properties,
+      ...properties.filter(({ name }) => outcome.properties.every((one) => one.name !== name)),
+    ],
     report: violate(report),
     ...(searched && { searched: { ...searched, report: { ...violate(searched.report), counterexample } } }),
   }
 }
 
-function findLoss(scenario: Scenario, context: CheckContext, { properties }: EngineResult): Counterexample | undefined {
-  const { system } = scenario
-  const { request, settings, watch } = context
-  const causes = system.harms?.listCausesByDesign(scenario.config) ?? {}
-  const losses = properties.flatMap(({ name }) => {
-    const cause = causes[name]
-    return cause?.kind === "weak-setting" && failsSearch(scenario, cause) ? cause.loss : []
-  })
-  if (losses.length === 0 || request.runWeakScripts === undefined) return undefined
-  const search = newSearchContext(planSearch(scenario, context), watch.shouldStop)
-  const spec = scenarioSpec()
-  const cluster = requireCluster(search.build, spec)
-  // A known bug may violate another property earlier in the same steps.
-  const ofRecords = cluster.properties.filter(
-    (one) => isSafety(one) && (one.name in causes || one.name.startsWith("acknowledged-records-")),
+/** The settings of a configuration whose losses would fail the search. */
+const listFailingLosses = (
+  scenario: Scenario,
+  config: unknown,
+): readonly (readonly [property: string, loss: string])[] =>
+  Object.entries(scenario.system.harms?.listCausesByDesign(config) ?? {}).flatMap(([name, cause]) =>
+    cause.kind === "weak-setting" && failsSearch(scenario, cause) ? [[name, cause.loss] as const] : [],
   )
+
+/** The scenario's own cluster, and one for each alternative of `vary`, as far as they have such a setting. */
+function listWeakClusters(scenario: Scenario, isVaried: boolean): readonly ClusterSpec[] {
+  const { system, config, variations } = scenario
+  const varied = (isVaried ? variations : []).flatMap((alternatives, list) =>
+    alternatives.map((_, index) => ({ picks: variations.map((_, at) => (at === list ? index : 0)), fixedBugs: [] })),
+  )
+  return [scenarioSpec(), ...varied].filter((spec) => {
+    const changed = spec.picks.length === 0 ? config : tryOverrides(system, config, listClusterSettings(scenario, spec))
+    return changed !== undefined && listFailingLosses(scenario, changed).length > 0
+  })
+}
+
+function findLoss(scenario: Scenario, context: CheckContext, { searched }: EngineResult): Counterexample | undefined {
+  const { request, settings, watch } = context
+  const { runWeakScripts } = request
+  const specs = runWeakScripts === undefined ? [] : listWeakClusters(scenario, searched !== undefined)
+  if (runWeakScripts === undefined || specs.length === 0) return undefined
+  const search = newSearchContext(planSearch(scenario, context), watch.shouldStop)
   function failsByDesign(found: SearchFinding): boolean {
     const cause = findCauseByDesign(scenario, requireCluster(search.build, found.spec), found.violation)
     return cause !== undefined && failsSearch(scenario, cause)
   }
-  for (const steps of request.runWeakScripts({ ...cluster, system }, losses)) {
-    const violation = findSafetyViolation(cluster.model, newPropertyChecker(ofRecords), steps)
-    if (violation === undefined || !failsByDesign({ spec, violation })) continue
-    const shrunk = shrinkTiming(search, { spec, violation })
-    const found = failsByDesign(shrunk) ? shrunk : { spec, violation }
-    if (found.violation.length < (settings.depth ?? Number.POSITIVE_INFINITY)) return buildCounterexample(search, found)
+  for (const spec of specs) {
+    const cluster = search.build(spec)
+    if (cluster === undefined) continue
+    const failing = listFailingLosses(scenario, cluster.config)
+    const losses = failing
+      .filter(([name]) => cluster.properties.some((one) => one.name === name))
+      .map(([, loss]) => loss)
+    // A known bug may violate another property earlier in the same steps.
+    const ofRecords = cluster.properties.filter(
+      (one) =>
+        isSafety(one) && (one.name.startsWith("acknowledged-records-") || failing.some(([name]) => name === one.name)),
+    )
+    for (const steps of losses.length === 0 ? [] : runWeakScripts({ ...cluster, system: scenario.system }, losses)) {
+      const violation = findSafetyViolation(cluster.model, newPropertyChecker(ofRecords), steps)
+      if (violation === undefined || !failsByDesign({ spec, violation })) continue
+      const shrunk = shrinkTiming(search, { spec, violation })
+      const found = failsByDesign(shrunk) ? shrunk : { spec, violation }
+      if (found.violation.length < (settings.depth ?? Number.POSITIVE_INFINITY))
+        return buildCounterexample(search, found)
+    }
   }
   return undefined
 }

@@ -74,5 +74,5 @@ test("an own property that was never evaluated or reached does not pass", () => 
     "never evaluated your property never",
   )
   const goal = sometimes({ name: "far", says: "Never happens", reached: () => false })
-  expect(() => assertScenario(defineScenario({ ...oneRecord, properties: [goal] }))).toThrow("never reached your goal")
+  expect(() => assertScenario(defineScenario({ ...oneRecord, properties: [goal] }))).toThrow("never reached the goal")
 })

@@ -18,7 +18,7 @@ import { formatBuild } from "../support/build-id.ts"
 import { omitUndefined } from "../support/collections.ts"
 import { QuorateError } from "../support/errors.ts"
 import { formatCount } from "../support/text.ts"
-import { applyChanges, foreignProperties } from "./changed-scenario.ts"
+import { applyChanges } from "./changed-scenario.ts"
 import { type CheckOptions, readCheckOptions } from "./check-options.ts"
 import type { AnyDefinition } from "./definition.ts"
 import { searchOptions } from "./option-names.ts"
@@ -89,7 +89,7 @@ export function search(given: object, options: ScenarioOptions = {}): ScenarioRe
 
 /**
  * Runs `search` as a test assertion. It throws unless the verdict is a pass: with the timeline of a violation, or with the doubts of an
- * undecided search. Only the goals that you have written or named must be reached.
+ * undecided search.
  *
  * It also takes a setup, or an arbitrary of them. It then searches exactly that cluster, by default with the budgets of the model's
  * general scenario.
@@ -171,8 +171,6 @@ function runSearch(caller: string, given: Scenario, options: ScenarioOptions): S
   const { isEndless = false, properties = [], strict = false } = options
   const changed = applyChanges(caller, given, properties as readonly Property<object>[])
   const scenario = typeof strict === "boolean" ? changed : withStrictness(changed, strict)
-  const own = [...(given.system.extension?.properties ?? []), ...foreignProperties(given), ...properties]
-  const demandedGoals = [...own.map(({ name }) => name), ...(given.propertyNames ?? [])]
   const run = chooseRunSettings(scenario, options)
   if (isEndless && run.strategy !== "mixed")
     throw new QuorateError(
@@ -190,7 +188,6 @@ function runSearch(caller: string, given: Scenario, options: ScenarioOptions): S
       endsWhenStopped: isEndless,
       deadlock: false,
       strict: strict === true,
-      demandedGoals,
       runWeakScripts,
       search: {},
     },

@@ -143,6 +143,6 @@ test("assertModel throws on a goal that no run reaches", () => {
   const fine = always<State>({ name: "fine", says: "Holds", broken: () => null })
   const goal = (wanted: number) =>
     sometimes<State>({ name: "high", says: "A high count", reached: (_, after) => after.count === wanted })
-  expect(() => assertModel(model, [fine, goal(4)], { runs: 5 })).toThrow("never reached your goal high")
+  expect(() => assertModel(model, [fine, goal(4)], { runs: 5 })).toThrow("never reached the goal high")
   expect(() => assertModel(model, [fine, goal(3)], { runs: 5 })).not.toThrow()
 })

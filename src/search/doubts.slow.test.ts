@@ -179,7 +179,7 @@ const doubts: readonly (readonly [Doubt["kind"], Input, Partial<Record<EntryPoin
   [
     "unreachedGoal",
     { properties: [durability, goal] },
-    { assertScenario: "never reached your goal", modelRun: "cannot check the goal", assertRuns: "cannot check goal" },
+    { assertScenario: "never reached the goal", modelRun: "cannot check the goal", assertRuns: "cannot check goal" },
   ],
   ["rareSituation", { cover: { never: [0.1, () => false] } }, { assertRuns: 'no run had "never"' }],
 ]

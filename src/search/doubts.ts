@@ -5,6 +5,7 @@ import { ruleChoicesLabelled } from "../formats/spec/choices.ts"
 import type { ClusterSource } from "../formats/spec/cluster-source.ts"
 import { findUnmetCondition } from "../formats/spec/conditions.ts"
 import type { System } from "../formats/spec/system.ts"
+import { formatCount } from "../support/text.ts"
 import { partAt } from "../support/validate.ts"
 
 /** A reason why runs without a violation have not checked what the user asked. */
@@ -34,6 +35,7 @@ export type Doubt =
       readonly name: string
       readonly why: string
     }
+  | { readonly kind: "unreachedGoals"; readonly names: readonly string[]; readonly entries: readonly string[] }
   | { readonly kind: "rareSituation"; readonly name: string; readonly share: number; readonly wanted: number }
 
 /** A share that is not 0 never reads as 0 %. */
@@ -70,7 +72,9 @@ export function describeDoubt(doubt: Doubt): string {
     case "unexercisedProperty":
       return `no run exercised ${doubt.name}, because none had ${doubt.why}`
     case "unreachedGoal":
-      return `it never reached your goal ${doubt.name}. Allow the faults that it needs, or make more runs`
+      return `it never reached the goal ${doubt.name}. Allow the faults that it needs, or make more runs`
+    case "unreachedGoals":
+      return `it never reached ${formatCount(doubt.names.length, "goal")}. Make more runs, or leave their number to the search. To require less, write: properties: ["${doubt.entries.join('", "')}"]`
     case "leadsTo":
       return `random runs do not check the leadsTo property ${doubt.name}. Set run.engine to exhaustive`
     case "idleLeadsTo":

@@ -3,7 +3,10 @@
 import { writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import fc from "fast-check"
-import { expect, test } from "vitest"
+import { expect, onTestFinished, test } from "vitest"
+import { startServedCluster } from "../../src/commands/chaos/cluster/served.ts"
+import { withClusterOption } from "../../src/commands/chaos/options/cluster.ts"
+import { createSetup } from "../../src/commands/chaos/options/setup.ts"
 import { loadIncident } from "../../src/incidents/load.ts"
 import {
   assertRuns,
@@ -12,7 +15,10 @@ import {
   clusterConfig,
   clusterRuns,
   defineScenario,
+  historyOf,
+  judgeHistory,
   kraftClusterConfig,
+  lostRecords,
   parseOverride,
   readScenario,
   saveIncident,
@@ -25,6 +31,7 @@ import { linkOf } from "../../src/library/simulation/links.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { partAt } from "../../src/support/validate.ts"
 import { createDocument } from "../../src/support/yaml/document.ts"
+import { served } from "../helpers/serve/served.ts"
 import { temporaryFile } from "../helpers/temporary-file.ts"
 import { quorateLive } from "../helpers/toy-io.ts"
 import {
@@ -55,7 +62,10 @@ function describeCluster(cluster: Cluster) {
 async function verdictOf(...argv: readonly string[]): Promise<string> {
   const { code, out, err } = await quorateLive(packageRoot, [...argv, "--json"], {}, systems)
   const { verdict } = JSON.parse(out)
-  expect([verdict, code], err).toEqual([verdict, { passed: 0, violated: 1, undecided: 2 }[verdict as string]])
+  expect([verdict, code], err).toEqual([
+    verdict,
+    { passed: 0, violated: 1, undecided: 2, unreached: 3 }[verdict as string],
+  ])
   return verdict
 }
 
@@ -97,6 +107,53 @@ test("every entry point resolves the same cluster, with the defaults of its rele
   fc.assert(law, { seed, numRuns: 8, endOnFailure: true })
 })
 
+test("serve and chaos run the cluster of the files", async () => {
+  const law = fc.asyncProperty(
+    clusters.filter(({ release }) => release.model === "kraft"),
+    async (cluster) => {
+      const { compose } = describeCluster(cluster)
+      const { cluster: ofServe, server } = await served({ cluster: compose }, [])
+      const setup = createSetup(["app"], await withClusterOption({ input: "orders", cluster: compose }))
+      const ofChaos = await startServedCluster(setup, expect.fail)
+      onTestFinished(() => ofChaos.stop())
+      const { replicationFactor, minInsyncReplicas } = expectedKafka(cluster).topics.orders
+      const partitions = {
+        serve: ofServe.status().partitions["orders-0"],
+        chaos: ofChaos.partitions().find(({ topic }) => topic === "orders"),
+      }
+      expect(partitions).toMatchObject(each(partitions, { replicas: { length: replicationFactor }, minInsyncReplicas }))
+      expect([server.plan.version, setup.kafka]).toEqual(Array(2).fill(cluster.release.profile))
+    },
+  )
+  await fc.assert(law, { seed, numRuns: 4, endOnFailure: true })
+})
+
+test("judge gives a loss the verdict and the cause that a simulation gives it", () => {
+  let losses = 0
+  // A history does not show its faults, so it cannot tell a lost disk from an unclean election.
+  const law = fc.property(
+    clusters.filter((one) => expectedKafka(one).uncleanElection === "off"),
+    (cluster) => {
+      const events = ["stop 2", "stop 3", "write", "lose-disk 1", "restart 2", "restart 3"]
+      const end = simulate(toSetup(cluster) as never, events as never)
+      const [lost] = lostRecords(end)
+      if (lost === undefined) return
+      const { topics, acks } = expectedKafka(cluster)
+      const { partitions: _, ...topic } = topics.orders
+      const common = { type: "ok", partition: "orders-0", offset: 0 }
+      const history = historyOf([
+        { format: "quorate-history/1", system: "kafka", config: topic },
+        { ...common, process: "producer", f: "produce", acks: acks[0] === "1" ? 1 : "all", value: "r1" },
+        { ...common, process: "consumer", f: "fetch", final: true, records: [] },
+      ])
+      expect(judgeHistory(history).violations[0]?.cause).toEqual(violationsOf(end)[0]?.cause)
+      losses += 1
+    },
+  )
+  fc.assert(law, { seed, numRuns: 12, endOnFailure: true })
+  expect(losses).toBeGreaterThan(3)
+})
+
 test("the same events get the same verdict everywhere", async () => {
   const seen = new Set<string>()
   const law = fc.asyncProperty(clusters, eventLists, async (cluster, events) => {
@@ -135,7 +192,7 @@ async function searchEverywhere(cluster: Cluster, runs: number) {
     checkOfFiles: await verdictOf("check", compose, ...sets, "--runs", String(runs)),
     // It has no setting for the producer, so it gets only the clusters that omit it.
     ...(cluster.acks === undefined && { survive: await verdictOf("survive", compose) }),
-    assertScenario: verdictOfAssertion(() => assertScenario(setup as never, { seed, runs })),
+    assertScenario: verdictOfAssertion(() => assertScenario({ ...setup, properties } as never, { seed, runs })),
     suite: verdictOfAssertion(() => assertRuns(clusterRuns(setup as never), { seed, runs })),
     suiteOfFiles: verdictOfAssertion(() => assertRuns(clusterRuns(ofFiles as never), { seed, runs })),
   }
@@ -149,9 +206,21 @@ test("every search fails a cluster with a weak setting", async () => {
   await fc.assert(law, { seed, numRuns: 4, endOnFailure: true })
 })
 
+const safeClusters = clusters.filter((one) => !isWeak(one) && one.replicas === 3 && one.release.profile === "4.4.0")
+
+test("too few runs to reach the goals pass neither in the command nor in the library", async () => {
+  const file = temporaryFile("s.yaml", "{ extends: recommended, about: x }")
+  const [safe] = fc.sample(safeClusters, { seed, numRuns: 1 }) as [Cluster]
+  const verdicts = {
+    check: await verdictOf("check", file, "--runs", "1"),
+    checkOfFiles: await verdictOf("check", describeCluster(safe).compose, "--runs", "1", "--depth", "5"),
+    assertScenario: verdictOfAssertion(() => assertScenario(readScenario(file, systems), { runs: 1 })),
+  }
+  expect(verdicts).toEqual(each(verdicts, "unreached"))
+})
+
 test("every search passes a safe cluster on the latest release", async () => {
-  const safe = clusters.filter((one) => !isWeak(one) && one.replicas === 3 && one.release.profile === "4.4.0")
-  const law = fc.asyncProperty(safe, async (cluster) => {
+  const law = fc.asyncProperty(safeClusters, async (cluster) => {
     const verdicts = await searchEverywhere(cluster, 20)
     expect(verdicts).toEqual(each(verdicts, "passed"))
   })

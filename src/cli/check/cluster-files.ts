@@ -61,14 +61,19 @@ export function loadClusterFiles(
   })
 }
 
-/** Nobody has written the goals of this scenario, so one that its runs miss says nothing about the cluster. */
+/** Runs without these have checked too little for a pass. */
+const neededGoals = ["a-record-is-acknowledged-and-read", "a-partition-leader-fails-over"]
+
+/** Nobody has written the goals of this scenario, so a rare one that its runs miss says nothing about the cluster. */
 function buildClusterScenario(
   { document }: ClusterSearch,
   { overrides, accept }: CheckRequest,
   { systems, root }: CommandContext,
 ): Scenario {
   const scenario = buildScenario(document, systems, overrides, root)
-  const goals = scenario.properties.filter((one) => one.kind === "sometimes" && !isNotice(one))
+  const goals = scenario.properties.filter(
+    (one) => one.kind === "sometimes" && !isNotice(one) && !neededGoals.includes(one.name),
+  )
   const losses = accept.filter((name) => listNarrowKeys(scenario.system).includes(name))
   const data = {
     ...(document.data as object),

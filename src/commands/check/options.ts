@@ -43,8 +43,6 @@ export interface CheckOptions {
   readonly isSafetyOnly?: boolean
   /** Whether the properties of the servers' internal state are left out. */
   readonly isClientsOnly?: boolean
-  /** The goals that a pass must reach. By default all. */
-  readonly demandedGoals?: readonly string[] | undefined
   /** Whether stderr also gets the thread count and early progress. */
   readonly verbose?: boolean
   readonly search: SearchRequest

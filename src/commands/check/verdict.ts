@@ -50,7 +50,7 @@ export function decideCheck(input: CheckInput, found: Found, shouldStop: () => b
     return report.violation === undefined ? decided : { ...decided, outcome: "reached" }
   }
   const findings = evidence?.findings ?? listFindings(found, shouldStop)
-  const otherwise = readEngineVerdict(report, stopped, request)
+  const otherwise = readEngineVerdict(report, stopped)
   const decided = decide<CheckFinding, ReportedDoubt>({
     ...(scenario.leniency ? toSearchRule(scenario.leniency) : { faults: "given" }),
     ...evidence,
@@ -70,7 +70,7 @@ export function decideCheck(input: CheckInput, found: Found, shouldStop: () => b
     violations: decided.violations.map((one) => withoutIdleAcceptance(one, input)),
     ...(evidence?.outcome !== undefined && { outcome: evidence.outcome }),
     ...(isPass && { notes: [...decided.notes, ...describeUncovered(given, scenario, findings)] }),
-    ...(isUnexplained && { doubts: explainOpenVerdict(report, decided.verdict, request).map(withWords) }),
+    ...(isUnexplained && { doubts: explainOpenVerdict(report, decided.verdict, input).map(withWords) }),
   }
 }
 
@@ -89,11 +89,21 @@ function withoutIdleAcceptance(
 
 const withWords = (doubt: Doubt): ReportedDoubt => ({ ...doubt, says: describeDoubt(doubt) })
 
-const listMissedGoals = ({ properties }: Report, { demandedGoals }: CheckOptions): readonly string[] =>
-  properties
-    .filter(({ kind, verdict }) => kind === "sometimes" && verdict === "unreached")
-    .map(({ name }) => name)
-    .filter((name) => demandedGoals?.includes(name) ?? true)
+/** A goal that the model has selected can be left out. One that the user has written or named is wanted. */
+function doubtMissedGoals({ properties }: Report, { scenario, request }: CheckInput): readonly Doubt[] {
+  const own = scenario.system.extension?.properties.map(({ name }) => name) ?? []
+  const wanted = [...listNamedProperties(scenario, request), ...own]
+  const missed = properties.flatMap(({ name, kind, verdict }) =>
+    kind === "sometimes" && verdict === "unreached" ? name : [],
+  )
+  // The files of a cluster have no place for a list of properties.
+  const selected = scenario.source ? [] : missed.filter((name) => !wanted.includes(name))
+  const entries = [...(scenario.propertyNames ?? ["all"]), ...selected.map((name) => `except ${name}`)]
+  return [
+    ...missed.filter((name) => !selected.includes(name)).map((name): Doubt => ({ kind: "unreachedGoal", name })),
+    ...(selected.length === 0 ? [] : [{ kind: "unreachedGoals", names: selected, entries } as const]),
+  ]
+}
 
 const hasStep = (report: Report): boolean =>
   (report.engine === "random" ? report.steps : report.states.generated - 1) > 0
@@ -102,27 +112,14 @@ const hasStep = (report: Report): boolean =>
  * The verdict if no finding fails the check. A run that was interrupted, or ran out of memory, or of time before its first
  * run ended, has decided nothing.
  */
-function readEngineVerdict(
-  report: Report,
-  stopped: StopReason | undefined,
-  request: CheckOptions,
-): Exclude<Verdict, "violated"> {
+function readEngineVerdict(report: Report, stopped: StopReason | undefined): Exclude<Verdict, "violated"> {
   const hasRun = report.engine === "exhaustive" || report.runs > 0
   if (stopped !== undefined && !(stopped === "time" && hasRun)) return "undecided"
-  if (report.verdict === "violated") return "passed"
-  const missed = report.properties.filter(({ verdict }) => verdict === "unreached")
-  const missesOnlyOptionalGoals =
-    report.verdict === "unreached" &&
-    missed.length > 0 &&
-    missed.every(({ kind }) => kind === "sometimes") &&
-    listMissedGoals(report, request).length === 0 &&
-    hasStep(report)
-  if (!missesOnlyOptionalGoals) return report.verdict
-  return report.engine === "random" ? "passed" : report.bounds.length === 0 ? "holds" : "holds-to-bound"
+  return report.verdict === "violated" ? "passed" : report.verdict
 }
 
 /** Why the engine itself has given no pass. */
-function explainOpenVerdict(report: Report, verdict: Verdict, request: CheckOptions): readonly Doubt[] {
+function explainOpenVerdict(report: Report, verdict: Verdict, input: CheckInput): readonly Doubt[] {
   const ofLeadsTo = report.properties.flatMap(({ name, kind, verdict: own }): Doubt | [] => {
     if (kind !== "leadsTo") return []
     return report.engine === "random"
@@ -133,10 +130,7 @@ function explainOpenVerdict(report: Report, verdict: Verdict, request: CheckOpti
   })
   if (verdict === "undecided") return ofLeadsTo.length > 0 ? ofLeadsTo : [{ kind: "stopped" }]
   if (!hasStep(report)) return [{ kind: "noStep" }]
-  const missed = [
-    ...ofLeadsTo,
-    ...listMissedGoals(report, request).map((name): Doubt => ({ kind: "unreachedGoal", name })),
-  ]
+  const missed = [...ofLeadsTo, ...doubtMissedGoals(report, input)]
   return missed.length > 0 ? missed : [{ kind: "noProperty" }]
 }
 

@@ -1,10 +1,14 @@
 // Decides whether a violation is a known bug of Kafka or ZooKeeper, or a new one. job.ts asks this for every violation,
 // and continues after a known bug with that bug fixed in the model.
 
+import { isAmong, type Violation } from "../../engine/index.ts"
+import type { KnownBug } from "../../formats/spec/known-bugs.ts"
+import { propertiesByName } from "../../formats/spec/system.ts"
 import type { SearchFinding } from "../clusters/build.ts"
 import { reproduceIn } from "../clusters/reproduce.ts"
 import type { SearchContext } from "../context.ts"
 import { findCauseByDesign } from "../leniency.ts"
+import type { SearchPlan } from "../plan.ts"
 import { dropSteps } from "../shrink/steps.ts"
 import { failsWithOriginalRules } from "./control.ts"
 
@@ -22,12 +26,7 @@ export function blame(
 ): SearchFinding & { readonly knownBug?: string } {
   const { build } = context
   const { fixedBugs } = found.spec
-  const { property, healing } = found.violation
-  // Bugs that are known to violate this property come first. One that only causes stalls explains no safety violation.
-  const suspects = knownDefects
-    .filter(({ id, onlyStalls }) => !fixedBugs.includes(id) && !(onlyStalls && healing === undefined))
-    .toSorted((a, b) => measureLikeness(b.property, property) - measureLikeness(a.property, property))
-    .map(({ id }) => id)
+  const suspects = rankSuspects(context.plan, knownDefects, found.violation).filter((id) => !fixedBugs.includes(id))
   if (suspects.length === 0) return found
   const reproduceWithFixes = (finding: SearchFinding, ids: readonly string[]) =>
     reproduceIn(build, finding, { fixedBugs: [...fixedBugs, ...ids] })
@@ -48,9 +47,29 @@ export function blame(
   return isKnown ? { ...short, knownBug } : short
 }
 
-/** A bug that takes an acknowledged record from a replica is also the likeliest cause of its loss. */
-const measureLikeness = (ofBug: string, violated: string): number =>
-  ofBug === violated ? 2 : Number([ofBug, violated].every((name) => name.includes("acknowledged-records")))
+/**
+ * The ids of the bugs that may explain a violation, the likeliest first. The order matters, because a fix can derail a
+ * trace that does not need its bug. A bug that is known for a stall comes last for a violation of safety, and one that
+ * only causes stalls explains none. Among equals, one that no release fixes comes first, because no upgrade then helps.
+ */
+export function rankSuspects(
+  { system, config }: Pick<SearchPlan, "system" | "config">,
+  bugs: readonly KnownBug[],
+  { property, healing }: Pick<Violation, "property" | "healing">,
+): readonly string[] {
+  const isStall = healing !== undefined
+  const ofStalls = isStall ? [] : propertiesByName(system, config).filter(({ kind }) => kind === "afterHealing")
+  function measureLikeness({ property: ofBug }: KnownBug): number {
+    if (ofBug === property) return 2
+    // A bug that takes an acknowledged record from a replica is also the likeliest cause of its loss.
+    if ([ofBug, property].every((name) => name.includes("acknowledged-records"))) return 1
+    return ofStalls.some((one) => isAmong(one, [ofBug])) ? -1 : 0
+  }
+  return bugs
+    .filter(({ onlyStalls }) => isStall || !onlyStalls)
+    .toSorted((a, b) => measureLikeness(b) - measureLikeness(a) || Number(!b.fixedIn) - Number(!a.fixedIn))
+    .map(({ id }) => id)
+}
 
 /**
  * The length of the shortest prefix that is enough, given that the whole list is. Each try builds a model, and the likeliest suspects

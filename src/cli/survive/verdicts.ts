@@ -37,9 +37,13 @@ export function describeVerdict(all: readonly ClusterAnalysis[]): string {
   if (violations.length > 0) {
     const unmet = unique(violations.flatMap(({ requires }) => requires ?? []))
     const others = unique(violations.flatMap(({ requires, cause }) => (requires ? [] : culprits[cause.kind])))
+    const isLoss = violations.some(
+      ({ requires, property }) => !requires && property !== "idempotent-records-appear-once",
+    )
+    const harm = isLoss ? "lose" : "duplicate"
     const clauses = [
       ...(unmet.length === 0 ? [] : [`${subject ?? "a cluster"} does not survive ${unmet.join(", or ")}`]),
-      ...(others.length === 0 ? [] : [`${formatList(others)} can lose acknowledged records`]),
+      ...(others.length === 0 ? [] : [`${formatList(others)} can ${harm} acknowledged records`]),
     ]
     return formatHeadline(report, clauses.join(", and "))
   }
@@ -51,8 +55,21 @@ export function describeVerdict(all: readonly ClusterAnalysis[]): string {
   )
   const isSearched = all.some(({ survival }) => survival.requirements.length === 0 && survival.system === "kafka")
   const kept = isSearched ? " and loses no record within Kafka's guarantee" : ""
-  return formatHeadline(report, `${subject ?? "each cluster"} survives ${formatList(met)}${kept}`)
+  const headline = formatHeadline(report, `${subject ?? "each cluster"} survives ${formatList(met)}${kept}`)
+  const fixed = isSearched ? listFixedBugs(all) : []
+  return fixed.length === 0
+    ? headline
+    : `${headline}. An upgrade fixes ${formatList(fixed)}, which can lose records too`
 }
+
+/** The bugs that decide nothing although a later release fixes them, because they are a client's, or need several faults at once. */
+const listFixedBugs = (all: readonly ClusterAnalysis[]): readonly string[] => [
+  ...new Set(
+    all
+      .flatMap(({ survival }) => survival.releaseDefects?.defects ?? [])
+      .flatMap(({ id, fixedIn }) => (fixedIn ? id : [])),
+  ),
+]
 
 const culprits = {
   "weak-setting": "weak settings",

@@ -10,6 +10,7 @@ import type { InputUncertainty, InterpretedCluster } from "../../deployment/inte
 import { isEnsemble, listCheckedTopics } from "../../deployment/layout.ts"
 import { classifyTopics, defaultTopics, labelsOf } from "../../deployment/topic-classes.ts"
 import { type Accepted, decide } from "../../report/decide.ts"
+import { type LossName, weakSettings } from "../../report/losses.ts"
 import type { Cause, Finding, Report, ReportedDoubt } from "../../report/report.ts"
 import { groupBy } from "../../support/collections.ts"
 import type { ClusterFailure } from "./failures.ts"
@@ -31,7 +32,7 @@ export interface SurviveFinding extends Finding {
   /** Set if it is about an entry of `losses`. */
   readonly loss?: LossKind
   readonly topics: readonly string[]
-  /** Null for a known bug, whose timeline `quorate replay ID` shows. */
+  /** Null for a duplicate, which needs a race, and for a known bug, whose timeline `quorate replay ID` shows. */
   readonly timeline: readonly SurvivalEvent[] | null
 }
 
@@ -50,7 +51,9 @@ export function judgeCluster(
   const findings = [
     ...verdicts.flatMap((verdict) => listBreaches(cluster, verdict, survival)),
     ...weak.findings,
-    ...(isSearched ? [...listOtherLosses(cluster, survival), ...listKnownBugs(survival)] : []),
+    ...(isSearched
+      ? [...listOtherLosses(cluster, survival), ...listDuplicates(cluster), ...listKnownBugs(survival)]
+      : []),
   ]
   const doubts = new Set([...verdicts.flatMap((one) => one.doubts), ...weak.doubts])
   return decide({
@@ -67,7 +70,7 @@ export const propertyOf = (requires: string): string => `survives ${requires}`
 
 const keptRecords = "acknowledged-records-survive"
 const unexplained: Cause = { kind: "within-guarantee" }
-const weakSetting = (loss: WeakSetting["name"] | "weakAcks"): Cause => ({ kind: "weak-setting", loss })
+const weakSetting = (loss: LossName): Cause => ({ kind: "weak-setting", loss })
 
 const beyond = {
   lostDisks: "a record survives a lost disk only if another in-sync replica keeps running with its disk",
@@ -79,10 +82,7 @@ const beyond = {
 const beyondGuarantee = (loss: keyof typeof beyond): Cause => ({ kind: "beyond-guarantee", loss, bound: beyond[loss] })
 
 /** The names under which `survive` accepts a loss. */
-export const lossNames: readonly string[] = [
-  ...["singleReplica", "minIsrOne", "automaticUncleanElections", "ephemeralStorage", "weakAcks"],
-  ...Object.keys(beyond),
-]
+export const lossNames: readonly string[] = [...Object.keys(weakSettings), ...Object.keys(beyond)]
 
 /** An outage is one finding, which no name accepts. Lost records are one finding for each cause. */
 function listBreaches(
@@ -208,6 +208,22 @@ function listOtherLosses({ layout, release }: InterpretedCluster, { losses, even
       const fix = "Use acks=all in every producer"
       return [{ property: keptRecords, says, cause: weakSetting("weakAcks"), fix, loss: kind, topics, timeline }]
     }),
+  ]
+}
+
+/** The default producer of some releases retries without idempotence. */
+function listDuplicates({ layout, release }: InterpretedCluster): readonly Unplaced[] {
+  const defaults = defaultsOfRelease(layout)
+  if (isEnsemble(layout) || defaults.retries === 0 || defaults["enable.idempotence"]) return []
+  return [
+    {
+      property: "idempotent-records-appear-once",
+      says: `If a leader fails between the replication of a record and its acknowledgement, the default producer of Kafka ${release} sends it again, and it is stored twice`,
+      cause: weakSetting("retriesWithoutIdempotence"),
+      fix: "Use enable.idempotence=true in every producer",
+      topics: [],
+      timeline: null,
+    },
   ]
 }
 

@@ -19,6 +19,7 @@ export const visibleProperties: readonly string[] = [
   "successors-fence",
   "processed-once",
   "groups-skip-nothing",
+  "acknowledged-offsets-survive",
   // Metadata
   "committed-metadata-stays",
   "committed-metadata-is-durable",

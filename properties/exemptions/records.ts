@@ -1,7 +1,7 @@
 // What `affected` exempts after an unclean election, a second broker process or a recreated topic: the records that
 // this event has cost, and nothing else.
 
-import type { Property } from "../../src/engine/index.ts"
+import { type Property, unless } from "../../src/engine/index.ts"
 import type { NarrowExemption } from "../../src/formats/spec/system.ts"
 import { recordKey } from "../../src/model/broker/fault-history.ts"
 import type { AcknowledgedRecord, AffectedRecord, LossCause } from "../../src/model/broker/history.ts"
@@ -71,9 +71,18 @@ const filters: Readonly<Record<string, RecordFilter>> = {
   "replicas-agree": withoutStaleTails,
 }
 
+/** The properties of transactions, and of the applications on them, rest on these rules. */
+const isAboutTransactions = ({ cites = [] }: Pick<Property<never>, "cites">): boolean =>
+  cites.some((rule) => /^(transactions|offsets)\./.test(rule))
+
+/** Coordinators and producers act on the absence of an entry, so no transaction is guaranteed after that. */
+const hasMissedEntry = ({ history }: KafkaClusterState, cause: LossCause): boolean =>
+  Object.values(history.affected ?? {}).some(({ causes, written }) => written?.isMissed && causes.includes(cause))
+
 /** Few states violate a property, so only those are checked again without the lost records. */
 function exemptRecords(cause: LossCause): NarrowExemption<KafkaClusterState> {
   return <S extends KafkaClusterState>(property: Property<S>): Property<S> => {
+    if (isAboutTransactions(property)) return unless(property, (state) => hasMissedEntry(state, cause))
     const filter = filters[property.name]
     // The guarantee itself decides what the other faults may cost.
     const isBuiltIn = property.name === "acknowledged-records-are-durable" && cause !== "automaticUncleanElection"

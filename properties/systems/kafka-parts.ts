@@ -1,5 +1,7 @@
+import type { InternalTopic } from "../../src/formats/spec/cluster-source.ts"
 import type { HarmRules } from "../../src/formats/spec/system.ts"
 import type { BrokerBehaviour } from "../../src/model/broker/config.ts"
+import { internalTopicKeys } from "../../src/model/transactions/replicated/config.ts"
 import { causeOfFault } from "../exemptions/bounds.ts"
 import { listCausesByDesign, lossPropertyNames } from "../kafka/weak-settings.ts"
 import type { AnyClusterConfig } from "../preconditions/cluster-facts.ts"
@@ -15,9 +17,24 @@ export const javaClients = "Clients are assumed to be correct, like Java's."
 
 const lossProperties: readonly string[] = Object.values(lossPropertyNames)
 
+function listInternalTopics({ kafka, transactions }: AnyClusterConfig): readonly InternalTopic[] {
+  if (transactions === undefined) return []
+  return Object.entries(internalTopicKeys)
+    .filter(([, key]) => key === "stateTopic" || transactions.application !== "none")
+    .map(([name, key]) => {
+      const {
+        replicas,
+        replicationFactor = replicas?.[0]?.length ?? kafka.brokers,
+        minInsyncReplicas,
+      } = transactions[key]
+      return { name, replicationFactor, minInsyncReplicas }
+    })
+}
+
 export const kafkaHarms: HarmRules<AnyClusterConfig> = {
   isVisible: (name) => visibleProperties.includes(name) || lossProperties.includes(name),
   causeOfFault,
   listCausesByDesign,
   lossProperties,
+  listInternalTopics,
 }

@@ -57,9 +57,7 @@ test("a pass counts unfixed bugs and states its bound, and a failure names its r
   expect(formatHeadline(pass, "no violation")).toBe(
     "✓ passed: no violation, apart from 1 known bug that no release fixes",
   )
-  expect(describeBounds(pass)).toEqual([
-    "Some runs had faults beyond Kafka's guarantee: a record survives one lost disk.",
-  ])
+  expect(describeBounds(pass)).toEqual(["Some faults were beyond Kafka's guarantee: a record survives one lost disk."])
   expect(decide({ faults: "search", findings: [finding(fixed)] }).violations.flatMap(describeRemedies)).toEqual([
     "This is the known bug KIP-101, which 0.11.0 fixes.",
     "Upgrade to 0.11.0.",

@@ -46,7 +46,7 @@ export function describeBounds({ tolerated }: Pick<Report, "tolerated">): readon
   const bounds = tolerated.flatMap(({ because, cause }) =>
     because === "beyond-guarantee" && cause.kind === "beyond-guarantee" ? cause.bound : [],
   )
-  return [...new Set(bounds)].map((bound) => `Some runs had faults beyond Kafka's guarantee: ${bound}.`)
+  return [...new Set(bounds)].map((bound) => `Some faults were beyond Kafka's guarantee: ${bound}.`)
 }
 
 export const describeDoubts = ({ doubts }: Pick<Report, "doubts">): readonly string[] =>

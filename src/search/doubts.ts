@@ -5,6 +5,8 @@ import { ruleChoicesLabelled } from "../formats/spec/choices.ts"
 import type { ClusterSource } from "../formats/spec/cluster-source.ts"
 import { findUnmetCondition } from "../formats/spec/conditions.ts"
 import type { System } from "../formats/spec/system.ts"
+import { type Accepted, acceptLoss } from "../report/decide.ts"
+import { findWeakSetting, type LossName, weakSettings } from "../report/losses.ts"
 import { formatCount } from "../support/text.ts"
 import { partAt } from "../support/validate.ts"
 
@@ -36,6 +38,7 @@ export type Doubt =
       readonly why: string
     }
   | { readonly kind: "unreachedGoals"; readonly names: readonly string[]; readonly entries: readonly string[] }
+  | { readonly kind: "weakInternalTopic"; readonly name: string; readonly loss: LossName }
   | { readonly kind: "rareSituation"; readonly name: string; readonly share: number; readonly wanted: number }
 
 /** A share that is not 0 never reads as 0 %. */
@@ -75,6 +78,8 @@ export function describeDoubt(doubt: Doubt): string {
       return `it never reached the goal ${doubt.name}. Allow the faults that it needs, or make more runs`
     case "unreachedGoals":
       return `it never reached ${formatCount(doubt.names.length, "goal")}. Make more runs, or leave their number to the search. To require less, write: properties: ["${doubt.entries.join('", "')}"]`
+    case "weakInternalTopic":
+      return `the runs do not show what one lost disk can cost ${doubt.name}: ${weakSettings[doubt.loss].says}. Use ${weakSettings[doubt.loss].fix} for that topic. To accept it, add: ${acceptLoss(doubt.loss)}`
     case "leadsTo":
       return `random runs do not check the leadsTo property ${doubt.name}. Set run.engine to exhaustive`
     case "idleLeadsTo":
@@ -92,6 +97,28 @@ export function describeDoubt(doubt: Doubt): string {
 /** What the model lacks of a cluster that was read from its files. */
 export const doubtClusterSource = ({ source }: { readonly source?: ClusterSource | undefined }): readonly Doubt[] =>
   source?.doubts.length ? [{ kind: "realCluster", name: source.doubts.join(". Also, ") }] : []
+
+/**
+ * A search has no property for what the coordinators write, and the properties of transactions are exempt once a disk has
+ * lost that. So a search with such faults cannot pass an internal topic with a weak setting that is not accepted.
+ */
+export function doubtInternalTopics(
+  {
+    system,
+    config,
+    source,
+  }: { readonly system: System; readonly config: unknown; readonly source?: ClusterSource | undefined },
+  { losses = [] }: Accepted = {},
+): readonly Doubt[] {
+  const modelled = system.harms?.listInternalTopics?.(config) ?? []
+  const others = (source?.internalTopics ?? []).filter(({ name }) => modelled.every((one) => one.name !== name))
+  return [...modelled, ...others].flatMap((topic): Doubt | [] => {
+    const cause = findWeakSetting(topic)
+    return cause?.kind === "weak-setting" && !losses.includes(cause.loss)
+      ? { kind: "weakInternalTopic", name: topic.name, loss: cause.loss }
+      : []
+  })
+}
 
 /**
  * The wrong rules of a configuration that no step can use. A wrong rule is a deliberately wrong value of a rule choice.

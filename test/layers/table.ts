@@ -59,7 +59,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["search", "engine formats report support", "The search of `check`: strategies, coverage, known bugs and shrinking"],
   [
     "properties",
-    "engine model oracle/history formats/spec/system formats/migrations/steps report/losses report/report support/collections support/errors",
+    "engine model oracle/history formats/spec/system formats/spec/cluster-source formats/migrations/steps report/losses report/report support/collections support/errors",
     "Properties and mutants",
   ],
   ["properties/suites", "quorate vitest fast-check", "Short suites, as a user writes them"],

@@ -19,8 +19,8 @@ const finding = (cause: Finding["cause"]): Finding => ({ property: "p", says: ""
 
 test("only a pass states the bounds of the guarantee", () => {
   const beyond = finding({ kind: "beyond-guarantee", loss: "lostDisks", bound: "one disk" })
-  expect(notesOn(beyond)).toContain("Some runs had faults beyond")
-  expect(notesOn(beyond, finding({ kind: "within-guarantee" }))).not.toContain("Some runs had faults beyond")
+  expect(notesOn(beyond)).toContain("Some faults were beyond")
+  expect(notesOn(beyond, finding({ kind: "within-guarantee" }))).not.toContain("Some faults were beyond")
 })
 
 test("a pass says why a bug that a later release fixes does not fail it", () => {

@@ -13,6 +13,7 @@ import {
   type Doubt,
   describeDoubt,
   doubtClusterSource,
+  doubtInternalTopics,
   doubtUnexercised,
   exerciseAdvice,
   findIdleSettings,
@@ -29,6 +30,7 @@ import { type CheckOptions, isNone } from "./options.ts"
 import type { CheckResult, EngineResult } from "./outcome.ts"
 import { noteUnsearchedAlternatives } from "./unused.ts"
 import type { StopReason } from "./watch.ts"
+import { listUsedBudgets } from "./with-leniency.ts"
 
 interface CheckInput {
   /** The scenario as it was read, and as it was searched. */
@@ -149,8 +151,15 @@ function findEmptyCheck({ scenario, request }: CheckInput, found: Found, verdict
       : []),
     ...rare.flatMap((one) => describeShortfall(one).map((why): Doubt => ({ kind: "rareRule", name: one.rule, why }))),
     ...findUnmetPreconditions(scenario, listNamedProperties(scenario, request), found),
+    ...(isPass && mayLoseRecords(scenario, request, found) ? doubtInternalTopics(scenario, scenario.accepted) : []),
   ]
 }
+
+/** Whether a search asks about lost records, and chooses faults that lose data on disk. */
+const mayLoseRecords = (scenario: Scenario, { trace }: CheckOptions, { properties }: Found): boolean =>
+  trace === undefined &&
+  properties.some(({ name }) => name.startsWith("acknowledged-") || name === "commits-survive") &&
+  listUsedBudgets(scenario).some((name) => name === "lostDisks" || name === "lostTails")
 
 /**
  * A named property is checked also without its precondition, and a violation is then true. A pass counts only if the

@@ -2,14 +2,15 @@
 
 import { isDeepStrictEqual } from "node:util"
 import { findBuiltInSystem } from "../../driver/release.ts"
-import type { ClusterSource } from "../../formats/spec/cluster-source.ts"
+import type { ClusterSource, InternalTopic } from "../../formats/spec/cluster-source.ts"
 import type { Override } from "../../formats/spec/overrides.ts"
 import { groupBy } from "../../support/collections.ts"
 import { joinTruncated } from "../../support/nearest.ts"
+import type { DataPath } from "../../support/problem.ts"
 import { formatCount } from "../../support/text.ts"
 import type { InputGap } from "../files/setting.ts"
 import type { InterpretedCluster } from "../interpret/interpret.ts"
-import { brokersOf, type ClusterLayout, isEnsemble, kindNames, votersOf } from "../layout.ts"
+import { brokersOf, type ClusterLayout, internalTopicsOf, isEnsemble, kindNames, votersOf } from "../layout.ts"
 import { classifyTopics } from "../topic-classes.ts"
 import { type ModelCluster, toModelCluster } from "./model-cluster.ts"
 import { dropReplaced, listOverriddenKeys, listSetKeys, mergeConfigs } from "./own-config.ts"
@@ -71,9 +72,18 @@ export function configureCluster(cluster: InterpretedCluster, use: ClusterUse, o
         ),
       ],
       ...(combined.length > 0 && { combined: { brokers: combined, controllers: voters.length } }),
+      internalTopics: use.internalTopics === "topics" ? [] : listInternalTopics(cluster.layout, [...written, ...set]),
       doubts: [...doubts, ...ofInput.map(withOwnAdvice)].map((text) => text.replace(/\.$/, "")),
     },
   }
+}
+
+/** The user's own settings for replication replace those of the files, which then say nothing about these topics. */
+function listInternalTopics(layout: ClusterLayout, ownKeys: readonly DataPath[]): readonly InternalTopic[] {
+  const isReplaced = ownKeys.some((path) => path[0] === "transactions" || path.includes("minInsyncReplicas"))
+  return (isReplaced || isEnsemble(layout) ? [] : Object.values(internalTopicsOf(layout)).flat()).map(
+    ({ name, replicationFactor, minInsyncReplicas }) => ({ name: `${name}`, replicationFactor, minInsyncReplicas }),
+  )
 }
 
 function summarise({ layout, release }: InterpretedCluster): string {

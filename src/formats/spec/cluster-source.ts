@@ -10,6 +10,13 @@ export const clusterKeySchema = z.union([z.string().min(1), z.array(z.string().m
     "The files or folders of a real cluster, relative to this file: all that `quorate survive` reads. They give the model and its configuration, and `config` overrides them.",
 })
 
+/** A topic of the group coordinators or the transaction coordinators. */
+export interface InternalTopic {
+  readonly name: string
+  readonly replicationFactor: number
+  readonly minInsyncReplicas: number
+}
+
 /** What a configuration that was read from a cluster's files does not show. */
 export interface ClusterSource {
   /** What was read, assumed and left out. */
@@ -18,6 +25,8 @@ export interface ClusterSource {
   readonly doubts: readonly string[]
   /** The ids of the brokers that are controllers too, and how many controllers there are in all. */
   readonly combined?: { readonly brokers: readonly number[]; readonly controllers: number } | undefined
+  /** Those of the real cluster, which the model may leave out. */
+  readonly internalTopics?: readonly InternalTopic[]
   /** For `check FILE…`: those files. */
   readonly arguments?: readonly string[]
 }

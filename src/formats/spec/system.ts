@@ -11,6 +11,7 @@ import { type Model, type Property, withParentProperties } from "../../engine/in
 import type { Step } from "../../engine/step.ts"
 import type { Cause } from "../../report/report.ts"
 import type { DataPath } from "../../support/problem.ts"
+import type { InternalTopic } from "./cluster-source.ts"
 import type { OwnSettings } from "./own-settings.ts"
 
 /** Maps a Kafka or ZooKeeper setting to the model's configuration. */
@@ -189,6 +190,8 @@ export interface HarmRules<Config> {
   listCausesByDesign(config: Config): Readonly<Record<string, Cause>>
   /** The properties that no configuration guarantees. A search adds those whose cause would fail it. */
   readonly lossProperties: readonly string[]
+  /** The topics of the coordinators that a configuration has. */
+  listInternalTopics?(config: Config): readonly InternalTopic[]
 }
 
 /** Defines a system that scenarios can name: its configuration schema, its model and its properties. */

@@ -3,11 +3,13 @@
 // Each answer is a replay of the same events with that setting. It says nothing about other faults, or timings that
 // were not replayed.
 
+import { isAcknowledged } from "../../../properties/transactions/outcomes.ts"
 import { toOverride } from "../../formats/spec/overrides.ts"
 import { topicOf } from "../../model/broker/index.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 import { formatCount, formatList } from "../../support/text.ts"
 import { partAt } from "../../support/validate.ts"
+import type { TransactionalCluster } from "../events/kafka-transactions-state.ts"
 import { nameOfWord } from "../events/vocabulary.ts"
 import type { IncidentTrace } from "../load.ts"
 import type { KafkaConfig } from "../plan/cluster.ts"
@@ -123,6 +125,9 @@ const isWord = (event: WrittenEvent, name: string): event is WordEvent =>
 const withoutAcks = (event: WrittenEvent): WrittenEvent =>
   isWord(event, "write") ? { ...event, args: event.args.filter((word) => !word.startsWith("acks=")) } : event
 
+const countCommits = ({ last }: IncidentRun): number =>
+  Object.values((last.state as Partial<TransactionalCluster>).history?.begun ?? {}).filter(isAcknowledged).length
+
 /** Records get their numbers as they are sent, so the failed writes are named by their events. */
 function listCosts(usual: IncidentRun, run: IncidentRun): readonly string[] {
   const listEvents = (effect: string): readonly string[] =>
@@ -131,9 +136,13 @@ function listCosts(usual: IncidentRun, run: IncidentRun): readonly string[] {
     )
   const [failed, impossible] = [listEvents("failed"), listEvents("impossible")]
   const refused = run.ending.unacknowledged.length - usual.ending.unacknowledged.length
+  const uncommitted = countCommits(usual) - countCommits(run)
   const outage = nameOutage(listWorseTroubles(run.ending.troubles, usual.ending.troubles))
   return [
     ...(refused > 0 ? [`${formatCount(refused, "more write")} ${refused === 1 ? "is" : "are"} not acknowledged`] : []),
+    ...(uncommitted > 0
+      ? [`${formatCount(uncommitted, "transaction")} ${uncommitted === 1 ? "does" : "do"} not commit`]
+      : []),
     ...(failed.length > 0 ? [`${joinTruncated(failed, 3)} ${failed.length === 1 ? "fails" : "fail"}`] : []),
     ...(impossible.length > 0 ? [`${joinTruncated(impossible, 3)} cannot happen`] : []),
     ...(outage === undefined ? [] : [`${outage} at the end`]),

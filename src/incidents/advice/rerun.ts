@@ -44,4 +44,5 @@ export function rerun(
   }
 }
 
-export const hasLoss = ({ ending }: IncidentRun): boolean => ending.lost.length + ending.lostTopics.length > 0
+export const hasLoss = ({ ending }: IncidentRun): boolean =>
+  ending.lost.length + ending.lostTopics.length > 0 || ending.lostEntries !== undefined

@@ -14,12 +14,12 @@ import { propertiesByName } from "../../formats/spec/system.ts"
 import type { Cause } from "../../report/report.ts"
 import { groupBy } from "../../support/collections.ts"
 import { partAt } from "../../support/validate.ts"
-import { nameLosses } from "../result/ending-text.ts"
+import { nameEntries, nameLosses } from "../result/ending-text.ts"
 import { aboutLosses, isAboutLoss } from "../result/loss-properties.ts"
 import { findLosses, isKafkaState } from "../result/loss-watch.ts"
 import { findFirst, listReportedLosses } from "../result/reported-losses.ts"
 import { hasSpent, type RunEvidence, type RunFinding } from "./evidence.ts"
-import { findLossCause, findMetadataCause } from "./loss-cause.ts"
+import { findEntryCause, findLossCause, findMetadataCause } from "./loss-cause.ts"
 import { listRepeatedRecords } from "./repeated-records.ts"
 
 const unexplained: Cause = { kind: "within-guarantee" }
@@ -28,7 +28,7 @@ const aboutRetries = ["idempotent-records-appear-once", "records-keep-their-orde
 
 /** What clients see comes first. A harm that a violated property describes is listed once, with that property. */
 export function listFindings(run: RunEvidence): readonly RunFinding[] {
-  const harms = [...listLosses(run), ...listLostTopics(run), ...listRepeats(run)]
+  const harms = [...listLosses(run), ...listLostEntries(run), ...listLostTopics(run), ...listRepeats(run)]
   const missed = findMissedViolations(run, harms)
   const violated = [...run.violations, ...missed].flatMap((violation) => explainViolation(run, violation, harms))
   const describes = (finding: RunFinding, harm: RunFinding): boolean =>
@@ -84,6 +84,24 @@ function listLosses(run: RunEvidence): readonly RunFinding[] {
       records: losses.map(({ record }) => record),
     }
   })
+}
+
+/** Where no setting and no fault allows such a loss, the properties of transactions are not exempt, and report its harm. */
+function listLostEntries(run: RunEvidence): readonly RunFinding[] {
+  const last = run.states.at(-1) as object
+  if (!isKafkaState(last) || !Object.values(last.history.affected ?? {}).some(({ written }) => written?.isMissed))
+    return []
+  const lost = (findLosses(run.states).lostEntries ?? []).flatMap((entry) => {
+    const cause = findEntryCause(run, entry)
+    return cause === undefined ? [] : { entry, cause }
+  })
+  return [...groupBy(lost, ({ cause }) => nameCause(cause)).values()].map((group) => ({
+    property: "acknowledged-records-survive",
+    says: `Kafka has lost ${nameEntries(group.map(({ entry }) => entry))}`,
+    cause: group[0].cause,
+    step: run.steps.length,
+    records: [],
+  }))
 }
 
 /** Only a fault of the controllers or of ZooKeeper allows it. Without one, a property of theirs is violated. */

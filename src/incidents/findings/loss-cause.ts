@@ -17,11 +17,12 @@ import type { AnyClusterConfig } from "../../../properties/preconditions/cluster
 import { hasForked } from "../../../properties/zookeeper/committed.ts"
 import { recordKey } from "../../model/broker/fault-history.ts"
 import type { AffectedRecord } from "../../model/broker/history.ts"
-import { topicOf } from "../../model/broker/index.ts"
+import { type Replica, topicOf } from "../../model/broker/index.ts"
 import { findWeakSetting } from "../../report/losses.ts"
 import type { Cause } from "../../report/report.ts"
 import { isKafkaState, isZooKeeperState } from "../result/loss-watch.ts"
 import type { Loss } from "../result/losses.ts"
+import type { LostEntry } from "../result/lost-entries.ts"
 import { hasSpent, type RunEvidence } from "./evidence.ts"
 
 /** The cause of a loss that the state after `step` shows. Undefined if no setting and no fault allows it. */
@@ -30,21 +31,47 @@ export function findLossCause(run: RunEvidence, loss: Loss, step: number): Cause
   const { record, was, partition, offset } = loss
   if (partition === null || offset === null || !isKafkaState(state)) return findMetadataCause(run, state)
   const value = Number(record.slice(1)) * (record.startsWith("t") ? -1 : 1)
+  const acks = was === "acknowledged with acks=1" ? 1 : "all"
+  return findCause(run, { partition, offset, value, acks, isRemoved: loss.isRemoved }, step)
+}
+
+/** The same for an entry of a coordinator, at the end of a run. */
+export const findEntryCause = (run: RunEvidence, entry: LostEntry): Cause | undefined =>
+  findCause(run, { ...entry, acks: "all" }, run.states.length - 1)
+
+/** A record in a log. Only the entries of coordinators need their `epoch`, because they share one value. */
+interface LoggedRecord {
+  readonly partition: string
+  readonly offset: number
+  readonly value: number
+  readonly epoch?: number
+  readonly acks: 1 | "all"
+  readonly isRemoved?: true | undefined
+}
+
+function isCopy(replica: Replica | null | undefined, { offset, value, epoch }: LoggedRecord): boolean {
+  const entry = replica?.log[offset]
+  return entry?.value === value && (epoch === undefined || entry.epoch === epoch)
+}
+
+function findCause(run: RunEvidence, record: LoggedRecord, step: number): Cause | undefined {
+  const state = run.states[step] as KafkaClusterState
+  const { partition, offset, value, acks } = record
   const [key, affected] =
     Object.entries(state.history.affected ?? {}).findLast(
-      ([name, one]) => one.partition === partition && name === recordKey(one, offset, { value }),
+      ([name, one]) => one.partition === partition && name === recordKey(one, offset, record),
     ) ?? []
   const ofMetadata = findMetadataCause(run, state)
   if (ofMetadata !== undefined && (affected === undefined || hasLostMetadata(state))) return ofMetadata
   const isOwn = (one: { readonly value: number; readonly offset: number }) =>
     one.value === value && one.offset === offset
   const states = run.states as readonly KafkaClusterState[]
-  const acknowledged = was === "acknowledged with acks=1" ? "acknowledgedByLeader" : "acknowledged"
+  const acknowledged = acks === 1 ? "acknowledgedByLeader" : "acknowledged"
   const isSeenIn = ({ history }: KafkaClusterState): boolean =>
     [history[acknowledged], history.consumed].some((one) => one?.[partition]?.some(isOwn))
   const atWrite = states.find(isSeenIn) ?? state
   const settings = {
-    acks: was === "acknowledged with acks=1" ? 1 : "all",
+    acks,
     replicationFactor: storedPartitions(atWrite).find((one) => one.partition === partition)?.replicas.length,
     minInsyncReplicas: storedMetadata(atWrite).topics[topicOf(partition)]?.minInsyncReplicas,
   }
@@ -52,7 +79,7 @@ export function findLossCause(run: RunEvidence, loss: Loss, step: number): Cause
   const isElected = ({ history }: KafkaClusterState): boolean =>
     findElectionCause(run, history.affected?.[key ?? ""]) !== undefined
   const copies = Object.entries(states.find(isElected)?.replicas ?? {}).filter(
-    ([name, replica]) => name.endsWith(`/${partition}`) && replica?.log[offset]?.value === value,
+    ([name, replica]) => name.endsWith(`/${partition}`) && isCopy(replica, record),
   )
   const election =
     copies.length > 0 || !affected?.causes.includes("disk") ? findElectionCause(run, affected) : undefined
@@ -63,11 +90,11 @@ export function findLossCause(run: RunEvidence, loss: Loss, step: number): Cause
     affected !== undefined && createLossJudge(config, leastMinIsr)(state, affected)
   const ofDisk =
     key !== undefined && affected !== undefined && isBeyond(1) ? findDiskFault(run, key, affected) : undefined
-  const fault = loss.isRemoved ? "brokersRemoved" : ofDisk
+  const fault = record.isRemoved ? "brokersRemoved" : ofDisk
   // Kafka promises nothing about a record with acks=1, so no property is violated by which a bug could be blamed.
   if (fault === undefined) return settings.acks === 1 ? findWeakSetting(settings) : undefined
   const least = Math.max(2, settings.minInsyncReplicas ?? 1)
-  if (!states.slice(0, step + 1).some((one) => isReplicated(one, { partition, offset, value }, least)))
+  if (!states.slice(0, step + 1).some((one) => isReplicated(one, record, least)))
     return findWeakSetting(settings) ?? causeOfFault(fault, config)
   // Safe settings would have made no more copies. But with min.insync.replicas=2, the other copies outlive a single fault.
   const isOfMinIsr = fault === ofDisk && !isBeyond(2)
@@ -75,14 +102,10 @@ export function findLossCause(run: RunEvidence, loss: Loss, step: number): Cause
 }
 
 /** Whether the whole ISR has a record, and has at least `least` members. */
-function isReplicated(
-  state: KafkaClusterState,
-  { partition, offset, value }: { readonly partition: string; readonly offset: number; readonly value: number },
-  least: number,
-): boolean {
-  const stored = storedPartitions(state).find((one) => one.partition === partition)
+function isReplicated(state: KafkaClusterState, record: LoggedRecord, least: number): boolean {
+  const stored = storedPartitions(state).find((one) => one.partition === record.partition)
   if (stored === undefined || stored.isr.length < least) return false
-  return stored.isr.every((broker) => replicaOf(state, stored, broker)?.log[offset]?.value === value)
+  return stored.isr.every((broker) => isCopy(replicaOf(state, stored, broker), record))
 }
 
 function findElectionCause({ cluster }: RunEvidence, affected: AffectedRecord | undefined): Cause | undefined {

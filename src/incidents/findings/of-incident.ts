@@ -19,7 +19,8 @@ export function listIncidentFindings(
 ): readonly RunFinding[] {
   const { steps, violations, notices, ending, last } = run
   const repeats = isKafkaState(last.state) ? listRepeatedRecords(last.state) : []
-  if ([violations, notices, ending.lost, ending.lostTopics, repeats].every(({ length }) => length === 0)) return []
+  const { lost, lostEntries = [], lostTopics } = ending
+  if ([violations, notices, lost, lostEntries, lostTopics, repeats].every(({ length }) => length === 0)) return []
   const states = run.states ?? replay(cluster.model, steps).states
   return listFindings({ cluster, steps, states, violations, notices, named })
 }

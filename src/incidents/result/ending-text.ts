@@ -10,6 +10,7 @@ import type { Exemption } from "./exemptions.ts"
 import { reportsLoss } from "./loss-properties.ts"
 import type { RunLosses } from "./loss-watch.ts"
 import type { Loss } from "./losses.ts"
+import type { LostEntry } from "./lost-entries.ts"
 import type { Trouble } from "./trouble.ts"
 
 /** So many troubles, losses or names are spelt out. `--json` has all. */
@@ -30,7 +31,7 @@ export function describeEnding(
   isKafka: boolean,
   lead = chooseLead(incident),
 ): readonly string[] {
-  const { troubles, down, unacknowledged, lost, lostTopics } = incident.ending
+  const { troubles, down, unacknowledged, lost, lostEntries = [], lostTopics } = incident.ending
   const serious = [
     ...lostTopics.map((topic) => `the topic ${topic} is gone from the metadata, although nobody has deleted it.`),
     ...describeTroubles(troubles.filter(isSerious)),
@@ -49,7 +50,8 @@ export function describeEnding(
   const noLoss = isReported ? notFinal : describeNoLoss(troubles)
   const records = [
     ...(unacknowledged.length === 0 ? [] : [`Not acknowledged: ${joinTruncated(unacknowledged)}.`]),
-    ...(lost.length + lostTopics.length + earlier.length === 0 ? [noLoss] : []),
+    ...([lost, lostEntries, lostTopics, earlier].every(({ length }) => length === 0) ? [noLoss] : []),
+    ...(lostEntries.length === 0 ? [] : [`Lost: ${nameEntries(lostEntries)}.`]),
   ]
   const rest = [minor.map(capitalise), describeReplicas(incident), records].flatMap(
     (sentences) => sentences.join(" ") || [],
@@ -142,6 +144,10 @@ function describeLack({ partition, leader, isUnserved, isOffline, isRemoved }: L
   const server = `${partition === null ? "server" : "broker"} ${leader}`
   return isOffline ? `The last leader, ${server}, lacked it` : `The leader, ${server}, lacks it`
 }
+
+/** Each kind once for each partition: `an offset of the group in __consumer_offsets-0`. */
+export const nameEntries = (entries: readonly LostEntry[]): string =>
+  formatList([...new Set(entries.map(({ entry, partition }) => `${entry} in ${partition}`))])
 
 /** What is lost, for a headline: `r1 and r2 are lost`. Undefined if nothing is. */
 export function nameLosses({ lost, lostTopics }: Pick<RunLosses, "lost" | "lostTopics">): string | undefined {

@@ -13,12 +13,15 @@ import { logOf } from "../../model/kraft/quorum/voters.ts"
 import type { ZooKeeperState } from "../../model/zookeeper/index.ts"
 import { cached } from "../../support/collections.ts"
 import { findServingLeader, type Loss, listLostRecords, listUnacknowledged } from "./losses.ts"
+import { CoordinatorEntries, type LostEntry } from "./lost-entries.ts"
 import { TransactionalRecords } from "./transactional-records.ts"
 import { CommittedTransactions } from "./transactions.ts"
 
 /** What a run has cost a cluster or an ensemble. A cluster with ZooKeeper has the losses of both parts. */
 export interface RunLosses {
   readonly lost: readonly Loss[]
+  /** Absent if no entry of a coordinator is lost. */
+  readonly lostEntries?: readonly LostEntry[]
   /** The topics that the metadata no longer has, although nobody has deleted them. */
   readonly lostTopics: readonly string[]
   /** The records that a producer has sent, and for which it has no acknowledgement. */
@@ -35,6 +38,7 @@ export const isZooKeeperState = (state: object): state is ZooKeeperState => "zkC
 export class LossWatch {
   readonly #transactions = new CommittedTransactions()
   readonly #records = new TransactionalRecords()
+  readonly #entries = new CoordinatorEntries()
   /** By id: the topics that have existed, and that nobody has begun to delete. */
   readonly #topics = new Map<number, string>()
   /** The partitions that a leader serves in the last state. */
@@ -50,6 +54,7 @@ export class LossWatch {
     if (isZooKeeperState(state)) this.#transactions.see(state)
     if (!isKafkaState(state)) return
     this.#records.see(state)
+    this.#entries.see(before, state)
     const metadata = storedMetadata(state)
     if (metadata !== this.#metadata || changesLeadership(before, state)) this.#seeLeaders(before, state)
     if (metadata === this.#metadata) return
@@ -72,8 +77,14 @@ export class LossWatch {
       const all = state && cached(earlier, state, () => listLostRecords(state, this.#records.listCommitted(state)))
       return all?.filter((loss) => loss.partition === partition) ?? []
     }
+    const lost = [...listLostRecords(last, this.#records.listCommitted(last), lastLosses), ...transactions]
+    // A marker that is lost with its records adds nothing.
+    const lostEntries = this.#entries
+      .listLost(last)
+      .filter(({ partition }) => lost.every((one) => one.partition !== partition))
     return {
-      lost: [...listLostRecords(last, this.#records.listCommitted(last), lastLosses), ...transactions],
+      lost,
+      ...(lostEntries.length > 0 && { lostEntries }),
       lostTopics: [...new Set(gone.map(([, topic]) => topic))],
       unacknowledged: listUnacknowledged(last),
     }

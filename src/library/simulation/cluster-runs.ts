@@ -230,11 +230,13 @@ function generateRuns(
   function withProvenance(run: GeneratedRun): GeneratedRun {
     const { origin, variation } = run.context
     const { guessed } = variation
-    const start = linkOf(starts.start(origin.value, variation).start, "step")
+    const runStart = starts.start(origin.value, variation)
+    const start = linkOf(runStart.start, "step")
     const earlier = isSimulation(origin.value) ? provenanceOf(linkOf(origin.value, "step")) : undefined
     provenances.set(linkOf(run.value, "step"), {
       wanted,
       variation,
+      losesDisks: runStart.weights["lose-disk"] !== undefined,
       isDefaultSearch: options.search === undefined,
       given: earlier?.given ?? start,
       aim: (strict) => withProvenance(aimIn(origin, { ...unvaried, ...(guessed && { guessed }) }, strict)).value,

@@ -10,6 +10,8 @@ export interface Provenance {
   /** The events that the user has given a weight. */
   readonly wanted: readonly string[]
   readonly variation: Variation
+  /** Whether `lose-disk` has a weight, by default or from the user. */
+  readonly losesDisks: boolean
   /** Whether the user has left the option `search` out. */
   readonly isDefaultSearch: boolean
   /** The end of the events that were not generated, because the run starts from a simulation. Without any, the start. */

@@ -53,15 +53,9 @@ export type ViolatedInSimulation = Judged & { readonly where: Where }
 
 const violations = new WeakMap<SimulationLink, readonly ViolatedInSimulation[]>()
 
-/**
- * What fails a simulation, each with its `cause`, its `fix`, and the line that would `accept` it. Your own events are judged as
- * `quorate replay` judges them, so a lost record is a violation unless the setup accepts it. The events of `clusterRuns` are judged as in
- * `assertRuns`. A liveness property is checked as if all faults were repaired now.
- */
-export function violationsOf(cluster: AnySimulation): readonly ViolatedInSimulation[] {
-  const link = linkOf(cluster, "violationsOf")
-  return cached(violations, link, () => listOwnFailures(link).flatMap((failure) => decideFailure(failure).violations))
-}
+/** What fails a simulation, with the settings that it has. */
+export const listViolations = (link: SimulationLink): readonly ViolatedInSimulation[] =>
+  cached(violations, link, () => listOwnFailures(link).flatMap((failure) => decideFailure(failure).violations))
 
 /** Without those that only the fix of a known bug would bring out. */
 const listOwnFailures = (link: SimulationLink): readonly RunFailure[] =>

@@ -8,6 +8,7 @@ import { internalTopicKeys } from "../../model/transactions/replicated/config.ts
 import {
   type Doubt,
   doubtClusterSource,
+  doubtInternalTopics,
   findIdleSettings,
   findUnexercised,
   selectDemanded,
@@ -40,6 +41,8 @@ const listCounted = (prepared: Prepared): readonly Property<object>[] => [
 export class RunCounts {
   readonly #cover: Cover
   readonly #setups = new Set<Prepared>()
+  /** The setups whose generated runs can lose a disk. */
+  readonly #losingDisks = new Set<Prepared>()
   readonly #events = new Map<string, number>()
   /** By property or situation of `cover`: its runs. */
   readonly #had = new Map<string, number>()
@@ -55,10 +58,11 @@ export class RunCounts {
 
   add(last: SimulationLink): void {
     const { cluster, prepared } = last
-    const { wanted = [], variation, given } = provenanceOf(last) ?? {}
+    const { wanted = [], variation, given, losesDisks } = provenanceOf(last) ?? {}
     const givenEvents = given?.cluster.results.length ?? 0
     this.#runs += 1
     this.#setups.add(prepared)
+    if (losesDisks) this.#losingDisks.add(prepared)
     for (const name of wanted) this.#wanted.add(name)
     for (const [path, value] of variation?.parts.flatMap(({ set }) => Object.entries(set)) ?? [])
       this.#varied.set(path, (this.#varied.get(path) ?? new Set<string>()).add(formatData(value)))
@@ -130,6 +134,7 @@ export class RunCounts {
       ...setups.flatMap((one) => findIdleTransactions(one, [...this.#events.keys()])),
       ...findUnexercised(properties, reports, named, advice),
       ...setups.flatMap(({ plan }) => doubtClusterSource(plan.ample)),
+      ...[...this.#losingDisks].flatMap(({ plan, accepted }) => doubtInternalTopics(plan.ample, accepted)),
       ...[...this.#wanted].flatMap((name): Doubt | [] =>
         this.#generated.has(name) ? [] : { kind: "idleEvent", name },
       ),

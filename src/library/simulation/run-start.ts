@@ -141,7 +141,7 @@ export class RunStarts {
 const guessedSimulations = new WeakMap<Simulation, Map<boolean, Simulation>>()
 
 /** The same origin with a value for its omitted setting. */
-function withGuess(origin: Origin, { guess, isDefault }: NonNullable<Variation["guessed"]>): Origin {
+export function withGuess(origin: Origin, { guess, isDefault }: NonNullable<Variation["guessed"]>): Origin {
   const state = (setup: SimulationSetup): SimulationSetup =>
     stateGuess(setup, guess, guess.values.at(isDefault ? 0 : -1))
   if (!isSimulation(origin)) return state(origin)

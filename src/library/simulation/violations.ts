@@ -1,0 +1,42 @@
+import { doubtGuess, type Guess } from "../../formats/spec/resolve-cluster.ts"
+import { assertPass } from "../../report/assert.ts"
+import { decide } from "../../report/decide.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { describeUndecided } from "../trust.ts"
+import { linkOf, type SimulationLink } from "./links.ts"
+import { type AnySimulation, listViolations, type ViolatedInSimulation } from "./readers.ts"
+import { withGuess } from "./run-start.ts"
+import type { Simulation } from "./simulate.ts"
+
+/**
+ * What fails a simulation, each with its `cause`, its `fix`, and the line that would `accept` it. Your own events are judged as
+ * `quorate replay` judges them, so a lost record is a violation unless the setup accepts it. The events of `clusterRuns` are judged as in
+ * `assertRuns`. A liveness property is checked as if all faults were repaired now. It throws if only an omitted replication
+ * factor keeps the list empty.
+ */
+export function violationsOf(cluster: AnySimulation): readonly ViolatedInSimulation[] {
+  const link = linkOf(cluster, "violationsOf")
+  const found = listViolations(link)
+  if (found.length === 0) refuseGuessedPass(link)
+  return found
+}
+
+/** One replica can hide a loss, so an empty list must not rest on an omitted replication factor. */
+function refuseGuessedPass(link: SimulationLink): void {
+  const { guess } = link.prepared.plan.ample
+  if (guess === undefined) return
+  const [other] = listViolationsWith(link.cluster, guess)
+  if (other === undefined) return
+  const report = decide({ faults: "given", findings: [], doubts: [doubtGuess(guess, ["nothing fails", other.says])] })
+  assertPass(report, () => describeUndecided("violationsOf", report))
+}
+
+/** With the guess's other value. It is no plausible one if the events are impossible with it. */
+function listViolationsWith(cluster: Simulation, guess: Guess): readonly ViolatedInSimulation[] {
+  try {
+    return listViolations(linkOf(withGuess(cluster, { guess, isDefault: false }), "violationsOf"))
+  } catch (error) {
+    if (error instanceof QuorateError) return []
+    throw error
+  }
+}

@@ -70,6 +70,18 @@ function printingAdapter(secret: string, then = ""): readonly string[] {
   return quorumAdapter(["write", "crash"], `console.error("login", process.env.API_TOKEN); ${then}`)
 }
 
+const lostValue = (value: string): string =>
+  input(
+    "history.ndjson",
+    [
+      { format: "quorate-history/1", system: "kafka" },
+      { process: 1, type: "ok", f: "produce", partition: "orders-0", offset: 0, value },
+      { process: 2, type: "ok", f: "fetch", partition: "orders-0", offset: 0, final: true, records: [] },
+    ]
+      .map((line) => `${JSON.stringify(line)}\n`)
+      .join(""),
+  )
+
 const files = { html: "page.html", junit: "junit.xml", "trace-dir": "traces", save: "saved.json" } as const
 const ofModel = ["html", "junit", "trace-dir"] as const
 
@@ -86,6 +98,7 @@ const results: readonly Row[] = [
   ["check of an incident", 1, (one) => ["check", incident(), ...set(one), "--runs", "3"], ofModel],
   ["replay", 1, (one) => ["replay", incident(), ...set(one)], ["html", "junit"]],
   ["replay --shrink", 1, (one) => ["replay", "KIP-101", ...set(one), "--shrink", "--trace-dir", newFolder()]],
+  ["judge", 1, (one) => ["judge", lostValue(JSON.stringify({ password: one }))], ["html", "junit"]],
   ["survive", 1, () => ["survive", compose(), "--require", "a disk", "--all", "--events", "4"], ofModel],
   [
     "test",

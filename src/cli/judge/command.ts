@@ -5,6 +5,8 @@ import type { HistoryReport, HistoryViolation } from "../../oracle/history/repor
 import type { Judged } from "../../report/report.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
+import { findSecretsInData } from "../../support/secrets/find.ts"
+import { rememberSecrets } from "../../support/secrets/known.ts"
 import type { CommandContext } from "../context.ts"
 import { exitCodes, exitInterrupted, pickWorstExitCode } from "../exit.ts"
 import { parse, parseDuration, parseNames, parseOneOf, reportOptions } from "../input/arguments.ts"
@@ -92,6 +94,8 @@ function judgeFile(
     allowedLosses: readAccepted(values),
     onVerdict: (verdict, summary) => print(() => formatVerdict(history.name, verdict, summary, io)),
   })
+  // The report quotes the values of records. A number is no secret here, because a lock's fencing token is one.
+  rememberSecrets(findSecretsInData(report.violations).filter(({ value }) => Number.isNaN(Number(value))))
   const judged = { history, report, cause: cause() }
   print(() => formatDetails(judged, io))
   if (values.witness === true) print(() => formatWitness(report, io))

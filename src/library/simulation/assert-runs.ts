@@ -13,13 +13,16 @@ import { QuorateError } from "../../support/errors.ts"
 import { withLighterCompiler } from "../../support/lighter-compiler.ts"
 import { formatCount } from "../../support/text.ts"
 import { type CheckOptions, commonOptions, readCheckOptions } from "../check-options.ts"
+import type { Strictness } from "../strictness.ts"
 import { describeUndecided, toReported } from "../trust.ts"
 import { assertBatch } from "./assert-batch.ts"
-import { findTwins } from "./cluster-runs.ts"
+import { twins } from "./cluster-runs.ts"
 import type { SimulatedModel } from "./events.ts"
+import { type Provenance, provenanceOf } from "./provenance.ts"
 import { RuleEvidence } from "./rule-evidence.ts"
 import { type Cover, RunCounts } from "./run-counts.ts"
 import { withoutSteps } from "./run-verdict.ts"
+import type { Prepared } from "./setup.ts"
 import type { Simulation } from "./simulate.ts"
 import { type AllowedLoss, SuiteJudge } from "./suite-judge.ts"
 
@@ -86,7 +89,7 @@ function runSuite(runs: AnyArbitrary<Simulation>, given: AssertRunsOptions): Run
   const suite = { judge: new SuiteJudge(strict), evidence: new RuleEvidence(), traceDir }
   const { judge, evidence } = suite
   const counts = new RunCounts(cover as Cover)
-  const { aim, racing: twin } = findTwins(runs) ?? {}
+  const { aim, racing: twin } = twins.get(runs) ?? {}
   const firstSeed =
     aim === undefined || path !== undefined
       ? given.seed
@@ -96,14 +99,17 @@ function runSuite(runs: AnyArbitrary<Simulation>, given: AssertRunsOptions): Run
           { parameters: { numRuns: runCounts.aimed, seed: given.seed } },
           { purpose: "a weak setting" },
         )
+  const unaimed = new Map<Prepared, Provenance | undefined>()
   const seed = assertBatch(suite, runs, {
     parameters: { numRuns: numRuns ?? runCounts.usual, seed: firstSeed, path },
     check,
     onPass(link) {
       counts.add(link)
       evidence.add(link, twin === undefined)
+      if (aim === undefined && unaimed.size < runCounts.aimed) unaimed.set(link.prepared, provenanceOf(link))
     },
   })
+  if (path === undefined) aimAfterwards(suite, [...unaimed.values()], strict, seed)
   const tested = testChangedRules(suite, { runs: twin ?? runs, isTwin: !!twin }, numRuns, seed)
   const doubts = toReported([...counts.listDoubts(check !== undefined), ...tested.doubts])
   const decided = decide({
@@ -124,6 +130,23 @@ function runSuite(runs: AnyArbitrary<Simulation>, given: AssertRunsOptions): Run
     notes: [...describeBounds(decided), ...notes, ...tested.notes],
   }
   return assertPass(report, () => describeUndecided("assertRuns", report))
+}
+
+/** An arbitrary that `chain` or `oneof` has derived has no twin. Its runs still know their setups, unless they have only the user's own events. */
+function aimAfterwards(
+  suite: Suite,
+  seen: readonly (Provenance | undefined)[],
+  strict: Strictness,
+  seed: number,
+): void {
+  const aimed = seen.flatMap((one) => {
+    const run = one?.aim(strict)
+    return run !== undefined && run.results.length > (one?.given.cluster.results.length ?? 0) ? run : []
+  })
+  if (aimed.length === 0) return
+  // Each is judged once, however often it is drawn.
+  const parameters = { numRuns: 20 * aimed.length, seed }
+  assertBatch(suite, fc.constantFrom(...aimed), { parameters }, { purpose: "a weak setting" })
 }
 
 function checkArguments(runs: unknown, { cover = {} }: AssertRunsOptions): void {

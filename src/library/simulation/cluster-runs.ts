@@ -3,7 +3,6 @@
 // A simulation is generated event by event, so each event fits the cluster that it meets. It shrinks as plain data: a candidate is a
 // setup and a list of events, which run again from the last cluster that they share with the failing run.
 
-import * as fc from "fast-check"
 import type { Chance } from "../../engine/index.ts"
 import { newChance } from "../../engine/random/generate/chance.ts"
 import {
@@ -24,7 +23,7 @@ import type { EventName, EventsOf, SimulatedModel } from "./events.ts"
 import { favourSmall } from "./favour-small.ts"
 import { endOf, isSimulation, linkOf } from "./links.ts"
 import { searchNearDifference } from "./near-differences.ts"
-import { type Provenance, provenanceOf, provenances } from "./provenance.ts"
+import { provenanceOf, provenances } from "./provenance.ts"
 import { readSetup, type SetupOrScenario } from "./read-setup.ts"
 import { type Origin, RunStarts, unvaried, type Variation } from "./run-start.ts"
 import { type GeneratedRun, listSmallerRuns, type RunSource } from "./shrink-run.ts"
@@ -104,21 +103,7 @@ interface Twins {
   readonly racing: AnyArbitrary<Simulation> | undefined
 }
 
-const twins = new WeakMap<object, Twins>()
-
-/**
- * An arbitrary that `chain`, `oneof` or the like has derived is unknown. Its runs still know their setups, so each is
- * generated, and then replaced. Runs that `clusterRuns` has not generated have only the user's own events.
- */
-export function findTwins(runs: AnyArbitrary<Simulation>): Twins | undefined {
-  const known = twins.get(runs)
-  if (known !== undefined) return known
-  const provenanceOfRun = (run: unknown): Provenance | undefined =>
-    isSimulation(run) ? provenanceOf(linkOf(run, "step")) : undefined
-  const sample = fc.sample(runs as unknown as fc.Arbitrary<unknown>, { seed: 1, numRuns: 1, examples: [] })
-  if (!sample.some(provenanceOfRun)) return undefined
-  return { aim: (strict) => mapArbitrary(runs, (run) => provenanceOfRun(run)?.aim(strict) ?? run), racing: undefined }
-}
+export const twins = new WeakMap<object, Twins>()
 
 /**
  * A fast-check arbitrary of simulations: a setup after random failures, network partitions, requests and topic changes. It generates only

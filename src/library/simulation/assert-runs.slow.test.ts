@@ -168,6 +168,18 @@ describe("a weak setting", () => {
     expect(assertRuns(withDisks, once).verdict).toBe("passed")
   })
 
+  test("does not fail a suite if only its generated requests have brought it", () => {
+    const kafka = { "default.replication.factor": 3, "min.insync.replicas": 2 }
+    // This run removes two replicas, and then loses the record on the third.
+    const { tolerated } = assertRuns(clusterRuns({ model: "kraft", config: { kafka } }), { seed: 270_104, runs: 76 })
+    expect(tolerated).toContainEqual(
+      expect.objectContaining({
+        because: "beyond-guarantee",
+        cause: expect.objectContaining({ loss: "singleReplica" }),
+      }),
+    )
+  })
+
   test("fails a suite whose runs come from chain", () => {
     const runs = fc
       .constantFrom(1)

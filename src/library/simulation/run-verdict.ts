@@ -15,6 +15,7 @@ import { attribute, nameBug, type Remaining } from "./known-bugs.ts"
 import type { SimulationLink } from "./links.ts"
 import { provenanceOf } from "./provenance.ts"
 import { findingsOf, isUnexplained } from "./run-findings.ts"
+import { withGeneratedWeakness } from "./weakened-topics.ts"
 
 type Policy = Pick<Evidence<Finding, never>, "faults" | "accepted" | "strict">
 
@@ -34,19 +35,28 @@ export interface RunVerdict {
 }
 
 export function judgeSimulation(link: SimulationLink, strict: Strictness, wantsNames: boolean): RunVerdict {
-  const { given, wanted = [] } = provenanceOf(link) ?? {}
-  const ofGiven = given?.before && judgeAs(given, () => "given", strict, wantsNames)
+  const provenance = provenanceOf(link)
+  const { given, wanted = [] } = provenance ?? {}
+  const ofGiven = given?.before && judgeAs(given, findingsOf(given), () => "given", strict, wantsNames)
   if (ofGiven?.failures.length) return ofGiven
   const { words } = link.prepared.plan.file.vocabulary
   const ownFaults = words.flatMap((word) => (wanted.includes(nameOfWord(word)) ? word.spends : []))
   // A search fails for the losses of a static quorum, because a dynamic one does not have them.
   const isOwn = ({ cause }: Finding): boolean =>
     cause.kind === "beyond-guarantee" && [...ownFaults, "staticVoterDiskLosses"].includes(cause.loss)
-  return judgeAs(link, (finding) => (given === undefined || isOwn(finding) ? "given" : "search"), strict, wantsNames)
+  const findings = findingsOf(link).map((one) => (provenance ? withGeneratedWeakness(one, provenance) : one))
+  return judgeAs(
+    link,
+    findings,
+    (finding) => (given === undefined || isOwn(finding) ? "given" : "search"),
+    strict,
+    wantsNames,
+  )
 }
 
 function judgeAs(
   link: SimulationLink,
+  findings: readonly RunFinding[],
   faultsOf: (finding: Finding) => Policy["faults"],
   strict: Strictness,
   wantsNames: boolean,
@@ -60,8 +70,8 @@ function judgeAs(
   const isTolerated = (finding: Finding): boolean => findTolerance(finding, policyOf(finding)) !== undefined
   const listTolerated = (finding: RunFinding): readonly KnownBug[] =>
     listBugs(link).filter((bug) => isTolerated({ ...finding, cause: toBugCause(bug) }))
-  const explained = findingsOf(link).filter((one) => !isUnexplained(one))
-  const unexplained = findingsOf(link).filter(isUnexplained)
+  const explained = findings.filter((one) => !isUnexplained(one))
+  const unexplained = findings.filter(isUnexplained)
   // A bug usually violates several properties, and naming it once is enough.
   const attributions = unexplained.map((one, at) => attribute(link, one, listTolerated, wantsNames && at === 0))
   const remaining = [

@@ -40,7 +40,7 @@ test("a setup has the budgets of the general scenario, and each state has its cl
     broken: (state) => (seen.add(brokersOf(state).length) ? null : {}),
   })
   const setup = { extends: "recommended", config: { kafka: { brokers: 5 } }, properties: [watch] } as const
-  expect(assertScenario(setup, { numRuns: 10 })).toMatchObject({ runs: 10, verdict: "passed" })
+  expect(search(setup, { numRuns: 10 })).toMatchObject({ runs: 10, violations: [] })
   expect([...seen]).toEqual([5])
   const { budgets } = defineScenario({ extends: "kraft" }).config as { budgets: { brokerCrashes: number } }
   expect(toScenario("test", setup as never).config).toMatchObject({
@@ -73,7 +73,10 @@ test("the setups of a suite show an unsafe rule, and the failure names the setup
 })
 
 test("a pass says which setups were searched", () => {
-  const { setups = [], notes } = assertScenario(clusterSetups({ model: "zookeeper" }), { runs: 10, setups: 5 })
+  const { setups = [], notes } = assertScenario(clusterSetups({ model: "zookeeper", properties: ["servers-agree"] }), {
+    runs: 10,
+    setups: 5,
+  })
   expect(setups.map(({ setup, runs }) => [setup.config, runs])).toEqual([3, 4, 5].map((servers) => [{ servers }, 10]))
   expect(notes?.[0]).toBe('Searched {"model":"zookeeper","config":{"servers":3}} with 10 runs')
 })

@@ -5,8 +5,8 @@ report:
   source: https://github.com/bitnami/bitnami-docker-kafka/issues/106
   happened: ZooKeeper was started again without its data. The workaround was to delete the data of Kafka too.
   outcomes:
-    - verdict: fixed
-      means: A broker without data begins a new cluster in an empty ZooKeeper.
+    - verdict: violated
+      means: A broker without data begins a new cluster in an empty ZooKeeper. So the cluster works again, but its topics and records are lost.
 config:
   zookeeper: { servers: 1 }
   kafka:

@@ -5,7 +5,7 @@ report:
   source: https://github.com/linkedin/kafka/pull/337 (KAFKA-10548)
   happened: The deletion of a topic is stuck, because a broker with one of its replicas has failed.
   outcomes:
-    - verdict: fixed
+    - verdict: passed
       means: The topic stays marked for deletion until that broker is back and has deleted its replica. The new topic is empty.
     - check: --set kafka.topicDeletion=liveReplicas
       verdict: violated

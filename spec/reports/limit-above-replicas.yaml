@@ -25,6 +25,6 @@ config:
   start: settled
   inFlight: dropped
   prompt: [clients, zookeeper, control, checkpoints]
-  budgets: { brokerCrashes: 0, records: 0, serverCrashes: 0, sessionExpiries: 0, cuts: 0, slowFollowers: 0, controllerMoves: 0, topicsCreated: 0, topicsDeleted: 0, configsAltered: 0, preferredElections: 0 }
+  budgets: { brokerCrashes: 0, records: 1, serverCrashes: 0, sessionExpiries: 0, cuts: 0, slowFollowers: 0, controllerMoves: 0, topicsCreated: 0, topicsDeleted: 0, configsAltered: 0, preferredElections: 0 }
 properties: [writes-go-on]
 run: { engine: exhaustive }

@@ -1,6 +1,7 @@
 # Broker 1 leads orders-0, and broker 2 leads orders-1.
 property: idempotent-records-appear-once
 model: cluster
+allowedLosses: { singleReplica: [affected] }
 report:
   source: https://github.com/confluentinc/librdkafka/issues/4953
   happened: An idempotent producer writes to many partitions. One of them rejects a record as out of order, and a record in another partition is stored twice.

@@ -21,7 +21,7 @@ vary:
 
 test("a counterexample loses the faults that do not matter", () => {
   const words = ["check", fileIn(toyRoot(), "faults.yaml", manyFaults), "--property", "clients-recover", "--json"]
-  const { violation } = JSON.parse(quorate(packageRoot, words, {}, undefined, systems).out)
+  const [violation] = JSON.parse(quorate(packageRoot, words, {}, undefined, systems).out).violations
   expect(violation.shrunkFrom).toBeGreaterThan(60)
   expect(violation.length).toBeLessThanOrEqual(30)
 })

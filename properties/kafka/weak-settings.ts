@@ -31,7 +31,7 @@ type TopicLoss = Exclude<keyof typeof lossPropertyNames, "weakAcks">
 function findTopicLoss({ kafka }: AnyClusterConfig, topic: string): TopicLoss {
   const { replicationFactor, minInsyncReplicas } = kafka.topics[topic] ?? {}
   const weak = findWeakSetting({ replicationFactor, minInsyncReplicas })
-  return weak?.kind === "weak-setting" ? (weak.loss as TopicLoss) : "lostDisks"
+  return (weak?.loss ?? "lostDisks") as TopicLoss
 }
 
 export function createLossProperties(config: AnyClusterConfig): readonly Always<KafkaClusterState>[] {

@@ -84,7 +84,8 @@ function adviseOn(cause: Cause): Pick<Judged, "fix" | "accept"> {
 }
 
 /** This line is valid both in YAML and in a JavaScript object. */
-export const acceptLoss = (name: string): string => `allowedLosses: { ${name}: ["affected"] }`
+export const acceptLoss = (...names: readonly string[]): string =>
+  `allowedLosses: { ${names.map((name) => `${name}: ["affected"]`).join(", ")} }`
 
 /**
  * The report for a value that is only a guess. `reports` has one for each plausible value, the likeliest first. If

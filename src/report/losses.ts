@@ -39,7 +39,11 @@ export interface Durability {
 }
 
 /** The weak setting that allows the loss of a record through a crash or a lost disk, if there is one. */
-export function findWeakSetting({ acks = "all", replicationFactor, minInsyncReplicas }: Durability): Cause | undefined {
+export function findWeakSetting({
+  acks = "all",
+  replicationFactor,
+  minInsyncReplicas,
+}: Durability): Extract<Cause, { kind: "weak-setting" }> | undefined {
   if (replicationFactor === 1) return { kind: "weak-setting", loss: "singleReplica" }
   if (acks !== "all" && Number(acks) >= 0) return { kind: "weak-setting", loss: "weakAcks" }
   return minInsyncReplicas === 1 ? { kind: "weak-setting", loss: "minIsrOne" } : undefined

@@ -114,7 +114,7 @@ export function doubtInternalTopics(
   const others = (source?.internalTopics ?? []).filter(({ name }) => modelled.every((one) => one.name !== name))
   return [...modelled, ...others].flatMap((topic): Doubt | [] => {
     const cause = findWeakSetting(topic)
-    return cause?.kind === "weak-setting" && !losses.includes(cause.loss)
+    return cause !== undefined && !losses.includes(cause.loss)
       ? { kind: "weakInternalTopic", name: topic.name, loss: cause.loss }
       : []
   })

@@ -13,7 +13,7 @@ import type { Counterexample } from "../../search/report.ts"
 import { formatCount } from "../../support/text.ts"
 import type { CheckFinding } from "./check-finding.ts"
 import { type EngineResult, violationsOf } from "./outcome.ts"
-import { listUsedBudgets } from "./with-leniency.ts"
+import { canLoseData } from "./with-leniency.ts"
 
 /** The violations of the report come first, then the other known bugs, and then the losses by design. */
 export function listFindings(outcome: EngineResult, shouldStop: () => boolean): readonly CheckFinding[] {
@@ -86,9 +86,8 @@ function listToleratedLosses({ scenario, report, properties }: EngineResult): re
 /** What a pass does not cover: the faults of the scenario that are beyond Kafka's guarantee, and that its file does not name. */
 export function describeUncovered(given: Scenario, lenient: Scenario, findings: readonly Finding[]): readonly string[] {
   const { system, config, allowedLosses } = lenient
-  const losesData = listUsedBudgets(lenient).some((name) => name === "lostDisks" || name === "lostTails")
   const stated = findings.flatMap(({ cause }) => (cause.kind === "beyond-guarantee" ? cause.bound : []))
-  const bounds = [...(losesData ? ["lostDisks"] : []), ...Object.keys(allowedLosses)]
+  const bounds = [...(canLoseData(lenient) ? ["lostDisks"] : []), ...Object.keys(allowedLosses)]
     .filter((key) => !(key in given.allowedLosses))
     .flatMap((key) => system.harms?.causeOfFault(key, config) ?? [])
     .flatMap((cause) => (cause.kind === "beyond-guarantee" && !failsSearch(lenient, cause) ? cause.bound : []))

@@ -30,7 +30,7 @@ import { type CheckOptions, isNone } from "./options.ts"
 import type { CheckResult, EngineResult } from "./outcome.ts"
 import { noteUnsearchedAlternatives } from "./unused.ts"
 import type { StopReason } from "./watch.ts"
-import { listUsedBudgets } from "./with-leniency.ts"
+import { canLoseData } from "./with-leniency.ts"
 
 interface CheckInput {
   /** The scenario as it was read, and as it was searched. */
@@ -159,7 +159,7 @@ function findEmptyCheck({ scenario, request }: CheckInput, found: Found, verdict
 const mayLoseRecords = (scenario: Scenario, { trace }: CheckOptions, { properties }: Found): boolean =>
   trace === undefined &&
   properties.some(({ name }) => name.startsWith("acknowledged-") || name === "commits-survive") &&
-  listUsedBudgets(scenario).some((name) => name === "lostDisks" || name === "lostTails")
+  canLoseData(scenario)
 
 /**
  * A named property is checked also without its precondition, and a violation is then true. A pass counts only if the

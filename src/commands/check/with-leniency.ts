@@ -45,11 +45,15 @@ export function withLeniency(
 }
 
 /** The budgets that are above 0 in some cluster of a scenario. */
-export function listUsedBudgets({ system, config, variations }: Scenario): readonly string[] {
+function listUsedBudgets({ system, config, variations }: Scenario): readonly string[] {
   const raisesBudget = variations.flat(2).some(({ path, value }) => path[0] === "budgets" && value !== 0)
   const configs = raisesBudget ? applyEachAlternative(system, config, variations) : [config]
   return [...new Set(configs.flatMap((one) => Object.keys(budgetsIn(one))))]
 }
+
+/** Whether some cluster of a scenario has a fault that loses data on disk. */
+export const canLoseData = (scenario: Scenario): boolean =>
+  listUsedBudgets(scenario).some((name) => name === "lostDisks" || name === "lostTails")
 
 /** The loss properties are not exempt, because they are there for the topics whose settings are weak. */
 function exemptFaults(scenario: Scenario): Scenario["allowedLosses"] {

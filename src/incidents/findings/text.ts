@@ -1,5 +1,6 @@
 // The sentences about the findings of a run, which follow its verdict.
 
+import { acceptLoss } from "../../report/decide.ts"
 import type { Finding, Judged, Report } from "../../report/report.ts"
 import { describeCause, describeRemedies } from "../../report/text.ts"
 import { groupBy } from "../../support/collections.ts"
@@ -40,10 +41,10 @@ export function describeViolations({ violations }: Pick<Report<Described>, "viol
 /** A key can be written only once in a file, so its line has all names. Nothing accepts a violation without a cause. */
 function describeAcceptance(violations: readonly Judged[]): readonly string[] {
   const causes = violations.map(({ cause }) => cause)
-  const losses = [...new Set(causes.flatMap((cause) => ("loss" in cause ? `${cause.loss}: ["affected"]` : [])))]
+  const losses = [...new Set(causes.flatMap((cause) => ("loss" in cause ? cause.loss : [])))]
   const bugs = [...new Set(causes.flatMap((cause) => (cause.kind === "known-bug" ? `"${cause.id}"` : [])))]
   return [
-    ...(losses.length === 0 ? [] : [`allowedLosses: { ${losses.join(", ")} }`]),
+    ...(losses.length === 0 ? [] : [acceptLoss(...losses)]),
     ...(bugs.length === 0 ? [] : [`knownBugs: [${bugs.join(", ")}]`]),
   ].map((line) => `To accept it, add: ${line}`)
 }

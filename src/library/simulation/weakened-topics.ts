@@ -35,10 +35,7 @@ function listOwnWeakSettings(given: SimulationLink): readonly LossName[] {
   const isUnclean =
     uncleanElection === "on" || given.cluster.results.some(({ event }) => event.startsWith("allow-unclean"))
   return [
-    ...[...Object.values(topics), ...stored].flatMap((topic) => {
-      const cause = findWeakSetting(topic)
-      return cause?.kind === "weak-setting" ? cause.loss : []
-    }),
+    ...[...Object.values(topics), ...stored].flatMap((topic) => findWeakSetting(topic)?.loss ?? []),
     ...(isUnclean ? (["automaticUncleanElections"] as const) : []),
   ]
 }

@@ -28,19 +28,22 @@ const includeYaml = {
 const escapeToAscii = (text) =>
   text.replaceAll(/[\u0080-\uffff]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`)
 
+/** The packages that a bundle leaves to Node. */
+export function listExternal(root, included) {
+  const { dependencies, devDependencies } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"))
+  return Object.keys({ ...dependencies, ...devDependencies }).filter((name) => !included.includes(name))
+}
+
 /** Builds the script with the `options` of the other bundles, and returns its path and its text. */
-export async function buildLibraryScript({ outdir, packages: _, ...options }) {
+export async function buildLibraryScript({ outdir, ...options }) {
   const read = (path) => readFileSync(join(options.absWorkingDir, path), "utf8")
-  const { dependencies } = JSON.parse(read("package.json"))
   const licences = includedPackages.map((name) => `/* Includes ${name}:\n\n${read(`node_modules/${name}/LICENSE`)}*/`)
   const loaders = Object.entries(entries).map(([name, path]) => `exports.${name} = () => require("./${path}.ts")`)
   const { outputFiles } = await build({
     ...options,
     stdin: { contents: loaders.join("\n"), resolveDir: options.absWorkingDir },
     outfile: join(outdir, "library.cjs"),
-    // Paths in the output are then the same, even if node_modules is a link.
-    preserveSymlinks: true,
-    external: Object.keys(dependencies).filter((name) => !includedPackages.includes(name)),
+    external: listExternal(options.absWorkingDir, includedPackages),
     plugins: [includeYaml],
     format: "cjs",
     supported: { "dynamic-import": false },

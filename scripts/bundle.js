@@ -6,7 +6,7 @@ import { basename, dirname, join, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 import { build } from "esbuild"
 import { buildIdDefinition } from "./build-id.js"
-import { buildLibraryScript, createEntryModules, libraryEntryPoints } from "./bundle-library.js"
+import { buildLibraryScript, createEntryModules, libraryEntryPoints, listExternal } from "./bundle-library.js"
 import { writeOutput } from "./write-output.js"
 
 const root = fileURLToPath(new URL("..", import.meta.url))
@@ -16,6 +16,9 @@ const outdir = resolve(root, folder)
 /** Entries keep their paths, and the code that they share goes to `chunks`. */
 const entries = [...libraryEntryPoints, "src/cli/worker.ts"]
 
+/** Every command needs these, and Node would load over a hundred files for them. `library.cjs` ends with their licences. */
+const includedPackages = ["@exodus/bytes", "zod"]
+
 /** More would make the lines of a stack trace too long. */
 const foldersInName = 3
 
@@ -23,7 +26,7 @@ const foldersInName = 3
 function nameChunk({ inputs, entryPoint = "shared" }) {
   const bytes = new Map()
   for (const [module, { bytesInOutput }] of Object.entries(inputs)) {
-    const folder = dirname(module).replace("src/", "").split("/", 2).join("-")
+    const folder = dirname(module).replace(/^src\/|^node_modules\/@?/, "").split("/", 2).join("-")
     bytes.set(folder, (bytes.get(folder) ?? 0) + bytesInOutput)
   }
   if (bytes.size === 0) return basename(entryPoint, ".ts")
@@ -52,7 +55,8 @@ const options = {
   outbase: ".",
   outdir,
   bundle: true,
-  packages: "external",
+  // Paths in the output are then the same, even if node_modules is a link.
+  preserveSymlinks: true,
   platform: "node",
   format: "esm",
   target: "node26",
@@ -66,12 +70,13 @@ try {
     build({
       ...options,
       entryPoints: [...entries, ...more],
+      external: listExternal(root, includedPackages),
       chunkNames: "chunks/chunk-[hash]",
       splitting: true,
       metafile: true,
     }),
     // The main thread reads the table of commands, but loads none of them.
-    build({ ...options, entryPoints: ["src/cli/bin.ts"], external: ["*/command.ts", "./reference/*"] }),
+    build({ ...options, entryPoints: ["src/cli/bin.ts"], packages: "external", external: ["*/command.ts", "./reference/*"] }),
     buildLibraryScript(options),
   ])
   const entryModules = createEntryModules(outdir, shared.metafile)

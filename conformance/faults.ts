@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { WorkloadRunner } from "../src/commands/test/concurrent/phase.ts"
-import type { ConcurrentWorkload, WorkloadContext } from "../src/commands/test/concurrent/workload.ts"
-import type { FaultRound } from "../src/commands/test/options.ts"
-import type { ServerProcesses } from "../src/real-servers/server-processes.ts"
-import { waitFor } from "../src/real-servers/waiting.ts"
-import type { HistoryRecorder } from "../src/wire/recorder/history.ts"
+import { WorkloadRunner } from "../tools/test/concurrent/phase.ts"
+import type { ConcurrentWorkload, WorkloadContext } from "../tools/test/concurrent/workload.ts"
+import type { FaultRound } from "../tools/test/options.ts"
+import type { ServerProcesses } from "../tools/real-servers/server-processes.ts"
+import { waitFor } from "../tools/real-servers/waiting.ts"
+import type { HistoryRecorder } from "../tools/wire/recorder/history.ts"
 
 /** `kill` ends a server at once, `stop` is a controlled shutdown, and `pause` suspends its process. */
 const kinds = ["kill", "stop", "pause"] as const

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util"
 import { expect, test } from "vitest"
-import { generateVectors } from "../src/commands/vectors/index.ts"
-import type { RequestVector, TestVector } from "../src/commands/vectors/vector.ts"
+import { generateVectors } from "../tools/vectors/index.ts"
+import type { RequestVector, TestVector } from "../tools/vectors/vector.ts"
 import { startKafkaTarget } from "./kafka/vectors.ts"
 import { startZooKeeperTarget } from "./zookeeper/vectors.ts"
 

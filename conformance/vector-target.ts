@@ -1,4 +1,4 @@
-import type { RequestVector } from "../src/commands/vectors/vector.ts"
+import type { RequestVector } from "../tools/vectors/vector.ts"
 
 /** A real system that requests are sent to. */
 export interface VectorTarget {

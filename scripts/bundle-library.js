@@ -5,7 +5,7 @@ import { dirname, join, relative } from "node:path"
 import { build } from "esbuild"
 
 /** The entries of the package by name. Each is built to the path of its source. */
-const entries = { index: "src/index", serve: "src/serve/index" }
+const entries = { index: "src/index", serve: "tools/serve/index" }
 
 /** The script includes these, because Node is slow to load their many files, or they have no CommonJS build. */
 const includedPackages = ["@exodus/bytes", "cross-spawn", "pako", "properties-file", "unbash", "yaml", "zod"]

@@ -1,12 +1,12 @@
 /** Sends to real Kafka the request that an event stands for. */
 
 import { committedMetadata, type Simulation } from "quorate"
-import { ask } from "../../src/commands/real-replay/real/ask.ts"
+import { ask } from "../../tools/real/cluster/ask.ts"
 import { indexOf, topicOf } from "../../src/model/broker/index.ts"
-import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import { errorName } from "../../src/wire/kafka/errors.ts"
-import { writeBatch } from "../../src/wire/kafka/records.ts"
-import { resourceTypes } from "../../src/wire/kafka/settings/resource-types.ts"
+import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
+import { errorName } from "../../tools/wire/kafka/errors.ts"
+import { writeBatch } from "../../tools/wire/kafka/records.ts"
+import { resourceTypes } from "../../tools/wire/kafka/resource-types.ts"
 
 export type KafkaSimulation = Simulation<"kraft" | "cluster">
 

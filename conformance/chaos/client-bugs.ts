@@ -1,6 +1,6 @@
 import { join } from "node:path"
-import type { ChaosOptions } from "../../src/commands/chaos/options/types.ts"
-import type { ApplicationProperty, FaultRun } from "../../src/commands/chaos/types.ts"
+import type { ChaosOptions } from "../../tools/chaos/options/types.ts"
+import type { ApplicationProperty, FaultRun } from "../../tools/chaos/types.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { installProgram } from "../clients/install.ts"
 

@@ -7,7 +7,7 @@ import { text } from "node:stream/consumers"
 import { afterAll, test } from "vitest"
 import { bundledCommand } from "../../scripts/bundled-command.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { listen } from "../../src/wire/listen.ts"
+import { listen } from "../../tools/wire/listen.ts"
 import { installProgram } from "../clients/install.ts"
 import { libraries } from "../clients/libraries.ts"
 

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process"
 import { join } from "node:path"
-import { ServerProcesses } from "../../src/real-servers/server-processes.ts"
-import { startupPolling, waitFor } from "../../src/real-servers/waiting.ts"
+import { ServerProcesses } from "../../tools/real-servers/server-processes.ts"
+import { startupPolling, waitFor } from "../../tools/real-servers/waiting.ts"
 
 /** A private Postgres on a free loopback port, in which the user `postgres` needs no password. */
 export async function startPostgres(): Promise<{ readonly address: string; close(): Promise<void> }> {

@@ -1,7 +1,7 @@
 import fc from "fast-check"
 import { Kafka, logLevel, Partitioners } from "kafkajs"
 import { expect, test } from "vitest"
-import { defaultFaults } from "../../src/commands/chaos/faults/table.ts"
+import { defaultFaults } from "../../tools/chaos/faults/table.ts"
 import {
   type ApplicationContext,
   assertApplication,

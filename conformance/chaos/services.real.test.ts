@@ -14,7 +14,7 @@ import {
   runFaultPlan,
   testApplication,
 } from "../../src/index.ts"
-import { listen } from "../../src/wire/listen.ts"
+import { listen } from "../../tools/wire/listen.ts"
 
 /** A database: it appends the body of each request to the file that the URL names. */
 const http = createServer(async (request, response) => {

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process"
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { basename, extname, join } from "node:path"
-import { cacheFolder } from "../../src/real-servers/jars.ts"
+import { cacheFolder } from "../../tools/real-servers/jars.ts"
 
 /** A release of a client library, by its name in npm, PyPI, Go's modules or Maven Central. */
 export interface ClientLibrary {

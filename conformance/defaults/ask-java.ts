@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process"
 import { join } from "node:path"
 import { promisify } from "node:util"
-import { ensureJars } from "../../src/real-servers/jars.ts"
+import { ensureJars } from "../../tools/real-servers/jars.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 
 /** Runs a program of this folder with the classes of a release. It gives one answer for each line. */

@@ -6,7 +6,7 @@ import { promisify } from "node:util"
 import { expect } from "vitest"
 import { compareVersions } from "../../src/formats/spec/versions.ts"
 import { kafkaDefaults } from "../../src/model/broker/known-settings/defaults.ts"
-import { ensureJars } from "../../src/real-servers/jars.ts"
+import { ensureJars } from "../../tools/real-servers/jars.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 
 /** The settings that came with transactions, in Kafka 0.11. */

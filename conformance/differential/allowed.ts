@@ -1,7 +1,7 @@
-import { collectErrors } from "../../src/commands/test/kafka/constraints/refusals.ts"
-import type { KafkaRequests, KafkaResponses } from "../../src/wire/kafka/messages.ts"
-import type { WireBatch } from "../../src/wire/kafka/records/batch.ts"
-import { readBatches } from "../../src/wire/kafka/records.ts"
+import { collectErrors } from "../../tools/test/kafka/constraints/refusals.ts"
+import type { KafkaRequests, KafkaResponses } from "../../tools/wire/kafka/messages.ts"
+import type { WireBatch } from "../../tools/wire/kafka/records/batch.ts"
+import { readBatches } from "../../tools/wire/kafka/records.ts"
 import type { ComparedExchange, ResponseDifference } from "./exchange.ts"
 import type { ComparedRelease } from "./kafka.ts"
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
-import { readBatches, writeBatch } from "../../src/wire/kafka/records.ts"
+import { readBatches, writeBatch } from "../../tools/wire/kafka/records.ts"
 import { allowedDifferences } from "./allowed.ts"
 import { findDifferences } from "./compare.ts"
 import { IdMapping } from "./ids.ts"

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util"
-import type { MessageStruct } from "../../src/wire/kafka/codec.ts"
-import { uuid } from "../../src/wire/kafka/fields.ts"
-import { readBatches } from "../../src/wire/kafka/records.ts"
+import type { MessageStruct } from "../../tools/wire/kafka/codec.ts"
+import { uuid } from "../../tools/wire/kafka/fields.ts"
+import { readBatches } from "../../tools/wire/kafka/records.ts"
 import type { ResponseDifference } from "./exchange.ts"
 import { type IdMapping, isId } from "./ids.ts"
 

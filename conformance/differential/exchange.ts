@@ -1,4 +1,4 @@
-import type { Api, KafkaRequests, KafkaResponses } from "../../src/wire/kafka/messages.ts"
+import type { Api, KafkaRequests, KafkaResponses } from "../../tools/wire/kafka/messages.ts"
 
 /** A request that both servers got. */
 export interface ComparedExchange<A extends Api = Api> {

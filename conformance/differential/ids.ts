@@ -1,6 +1,6 @@
-import { uuid } from "../../src/wire/kafka/fields.ts"
-import { crc32c } from "../../src/wire/kafka/records/crc32c.ts"
-import { batchLayout as at } from "../../src/wire/kafka/records/produced.ts"
+import { uuid } from "../../tools/wire/kafka/fields.ts"
+import { crc32c } from "../../tools/wire/kafka/records/crc32c.ts"
+import { batchLayout as at } from "../../tools/wire/kafka/records/produced.ts"
 
 /** The fields whose values a server chooses. `id` is the producer of a batch. */
 const idFields =

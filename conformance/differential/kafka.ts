@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
-import { isRetriable } from "../../src/commands/test/kafka/refusal.ts"
-import { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import { waitFor } from "../../src/real-servers/waiting.ts"
-import { KafkaConnection } from "../../src/wire/kafka/connection.ts"
-import { errorName } from "../../src/wire/kafka/errors.ts"
-import type { Api, KafkaRequests, KafkaResponses } from "../../src/wire/kafka/messages.ts"
+import { isRetriable } from "../../tools/test/kafka/refusal.ts"
+import { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
+import { waitFor } from "../../tools/real-servers/waiting.ts"
+import { KafkaConnection } from "../../tools/wire/kafka/connection.ts"
+import { errorName } from "../../tools/wire/kafka/errors.ts"
+import type { Api, KafkaRequests, KafkaResponses } from "../../tools/wire/kafka/messages.ts"
 
 export const releases = ["4.4.0", "3.9.1"] as const
 export type ComparedRelease = (typeof releases)[number]

@@ -1,6 +1,6 @@
 import { inspect } from "node:util"
-import { collectErrors } from "../../src/commands/test/kafka/constraints/refusals.ts"
-import { errorName } from "../../src/wire/kafka/errors.ts"
+import { collectErrors } from "../../tools/test/kafka/constraints/refusals.ts"
+import { errorName } from "../../tools/wire/kafka/errors.ts"
 import type { CampaignResult, DifferentialFinding } from "./campaign.ts"
 import type { ComparedExchange } from "./exchange.ts"
 import { runPrefix } from "./pair.ts"

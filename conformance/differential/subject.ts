@@ -1,5 +1,5 @@
 import fc from "fast-check"
-import type { CommandCall, CommandGenerator } from "../../src/oracle/strict/core/feature.ts"
+import type { CommandCall, CommandGenerator } from "../../tools/strict/core/feature.ts"
 import type { ServerPair } from "./pair.ts"
 
 /** The commands that one run mixes. Each file in `subjects` exports one or more. */

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from "vitest"
-import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import { errorCode } from "../../src/wire/kafka/errors.ts"
+import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
+import { errorCode } from "../../tools/wire/kafka/errors.ts"
 import { compareWithKafka } from "./campaign.ts"
 import { type ComparedRelease, releases, startKafka } from "./kafka.ts"
 import { formatFindings } from "./report.ts"

@@ -1,7 +1,7 @@
-import { AdminClient } from "../../src/real-servers/admin-client.ts"
-import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import type { ServerProperties } from "../../src/real-servers/server-processes.ts"
-import { errorName } from "../../src/wire/kafka/errors.ts"
+import { AdminClient } from "../../tools/real-servers/admin-client.ts"
+import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
+import type { ServerProperties } from "../../tools/real-servers/server-processes.ts"
+import { errorName } from "../../tools/wire/kafka/errors.ts"
 
 /** Long enough that a busy machine does not fail a call. */
 const timeoutMs = 120_000

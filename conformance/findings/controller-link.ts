@@ -1,4 +1,4 @@
-import { type RelayConnection, type RelayInterceptor, startRelay } from "../../src/wire/relay.ts"
+import { type RelayConnection, type RelayInterceptor, startRelay } from "../../tools/wire/relay.ts"
 
 /** A relay in front of a controller, so that a run can partition one server from it. */
 export interface ControllerLink {

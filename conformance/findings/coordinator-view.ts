@@ -1,8 +1,8 @@
-import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import { ByteReader } from "../../src/wire/bytes.ts"
-import { DecodeBudget } from "../../src/wire/decode-error.ts"
-import { readStruct } from "../../src/wire/kafka/codec.ts"
-import { array, bigint, int8, int16, int32, type StructOf, string, structs } from "../../src/wire/kafka/fields.ts"
+import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
+import { ByteReader } from "../../tools/wire/bytes.ts"
+import { DecodeBudget } from "../../tools/wire/decode-error.ts"
+import { readStruct } from "../../tools/wire/kafka/codec.ts"
+import { array, bigint, int8, int16, int32, type StructOf, string, structs } from "../../tools/wire/kafka/fields.ts"
 import { type PartitionColumn, PartitionObserver, readLogFile } from "./partition-view.ts"
 
 /** The first fields of `TransactionLogValue`, a record of `__transaction_state`. */

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { startupPolling, waitFor } from "../../src/real-servers/waiting.ts"
+import { startupPolling, waitFor } from "../../tools/real-servers/waiting.ts"
 import type { FindingResult, FindingRunOptions, ReproducibleFinding } from "./finding.ts"
 import { type QuorumFixture, withQuorum } from "./quorum-fixture.ts"
 

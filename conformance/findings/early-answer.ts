@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { retryIfDisturbed } from "../../src/commands/real-replay/real/errors.ts"
-import { produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
+import { retryIfDisturbed } from "../../tools/real/cluster/errors.ts"
+import { produce } from "../../tools/wire/recorder/kafka/calls/logs.ts"
 import type { FindingRunOptions, RecordedFindingResult, ReproducibleFinding } from "./finding.ts"
 import { withFixture } from "./fixture.ts"
 import { failOverAndJudge, minIsrCluster, startWithMinIsrOfOne } from "./min-isr-steps.ts"

@@ -1,5 +1,5 @@
-import type { ServerProperties } from "../../src/real-servers/server-processes.ts"
-import { type RelaySide, startRelay, type TcpRelay } from "../../src/wire/relay.ts"
+import type { ServerProperties } from "../../tools/real-servers/server-processes.ts"
+import { type RelaySide, startRelay, type TcpRelay } from "../../tools/wire/relay.ts"
 
 const host = "127.0.0.1"
 

@@ -1,7 +1,7 @@
 import { historyOf } from "../../src/index.ts"
 import { checkResponses } from "../../src/oracle/history/judge-history.ts"
-import type { KafkaRelease, ServerRelease } from "../../src/real-servers/releases.ts"
-import type { HistoryRecorder } from "../../src/wire/recorder/history.ts"
+import type { KafkaRelease, ServerRelease } from "../../tools/real-servers/releases.ts"
+import type { HistoryRecorder } from "../../tools/wire/recorder/history.ts"
 
 export interface FindingRunOptions<On extends ServerRelease = KafkaRelease> {
   readonly release: On

@@ -1,6 +1,6 @@
 import { Kafka, logLevel, Partitioners } from "kafkajs"
-import { waitFor } from "../../src/real-servers/waiting.ts"
-import { readRecords } from "../../src/wire/kafka/records.ts"
+import { waitFor } from "../../tools/real-servers/waiting.ts"
+import { readRecords } from "../../tools/wire/kafka/records.ts"
 import { BrokerFilter } from "../live/filter.ts"
 import { startHealthyKafka } from "../live/healthy-kafka.ts"
 import type { FindingResult, ReproducibleFinding } from "./finding.ts"

@@ -1,4 +1,4 @@
-import { initProducer } from "../../src/wire/recorder/kafka/calls/transactions.ts"
+import { initProducer } from "../../tools/wire/recorder/kafka/calls/transactions.ts"
 import type { FindingResult } from "./finding.ts"
 import type { ProducerScript } from "./one-broker.ts"
 import { broker } from "./producer-steps.ts"

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { waitFor } from "../../src/real-servers/waiting.ts"
+import { waitFor } from "../../tools/real-servers/waiting.ts"
 import type { FindingResult, FindingRunOptions, ReproducibleFinding } from "./finding.ts"
 import { type QuorumFixture, withQuorum } from "./quorum-fixture.ts"
 

@@ -1,4 +1,4 @@
-import { RealCluster } from "../../src/commands/real-replay/real/real-cluster.ts"
+import { RealCluster } from "../../tools/real/cluster/real-cluster.ts"
 import type { PartitionView, RecordedRound, ServerEvent, TopicRequest } from "../../src/driver/instance/recording.ts"
 import { alignColumns } from "../../src/support/columns.ts"
 import type { FindingResult, FindingRunOptions, ReproducibleFinding } from "./finding.ts"

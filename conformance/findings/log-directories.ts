@@ -1,7 +1,7 @@
 // For runs in which broker 2 has several log directories, and one of them fails.
 import { existsSync, renameSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
 import { type PartitionColumn, PartitionObserver } from "./partition-view.ts"
 
 /** The log directories of broker 2, in its folder. Its metadata log has a third one. */

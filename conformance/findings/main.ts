@@ -1,7 +1,7 @@
 import { mkdirSync } from "node:fs"
 import { dirname } from "node:path"
 import { parseArgs } from "node:util"
-import type { ServerRelease } from "../../src/real-servers/releases.ts"
+import type { ServerRelease } from "../../tools/real-servers/releases.ts"
 import { QuorateError } from "../../src/support/errors.ts"
 import { runCommand } from "../run-command.ts"
 import { abortedSuccessor } from "./aborted-successor.ts"

@@ -1,4 +1,4 @@
-import { waitFor } from "../../src/real-servers/waiting.ts"
+import { waitFor } from "../../tools/real-servers/waiting.ts"
 import type { QuorumFixture } from "./quorum-fixture.ts"
 
 const clientMetrics = 16

@@ -1,7 +1,7 @@
 // The beginning and the end of the runs in which `min.insync.replicas` is raised. Between them, broker 1 may acknowledge r1 alone.
-import { InconclusiveRoundError } from "../../src/commands/real-replay/real/errors.ts"
-import { fetchFrom } from "../../src/wire/recorder/kafka/calls/logs.ts"
-import type { KafkaClient } from "../../src/wire/recorder/kafka/client.ts"
+import { InconclusiveRoundError } from "../../tools/real/cluster/errors.ts"
+import { fetchFrom } from "../../tools/wire/recorder/kafka/calls/logs.ts"
+import type { KafkaClient } from "../../tools/wire/recorder/kafka/client.ts"
 import type { RecordedFindingResult } from "./finding.ts"
 import { type KafkaFixture, until } from "./fixture.ts"
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { errorName } from "../../src/wire/kafka/errors.ts"
-import { ZooKeeperWireSession } from "../../src/wire/zookeeper/session.ts"
+import { errorName } from "../../tools/wire/kafka/errors.ts"
+import { ZooKeeperWireSession } from "../../tools/wire/zookeeper/session.ts"
 import { ElectionLink } from "./election-link.ts"
 import type { FindingResult, FindingRunOptions, ReproducibleFinding } from "./finding.ts"
 import { type KafkaFixture, until, withFixture } from "./fixture.ts"

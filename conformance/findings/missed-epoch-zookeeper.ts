@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { waitFor } from "../../src/real-servers/waiting.ts"
-import { fetchFrom, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
+import { waitFor } from "../../tools/real-servers/waiting.ts"
+import { fetchFrom, produce } from "../../tools/wire/recorder/kafka/calls/logs.ts"
 import type { FindingRunOptions, RecordedFindingResult } from "./finding.ts"
 import { withFixture } from "./fixture.ts"
 

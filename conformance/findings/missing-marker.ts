@@ -1,5 +1,5 @@
-import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import { listSupportedModes } from "../../src/real-servers/releases.ts"
+import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
+import { listSupportedModes } from "../../tools/real-servers/releases.ts"
 import { CoordinatorView, type LoggedTransaction, topics } from "./coordinator-view.ts"
 import type { FindingRunOptions, RecordedFindingResult } from "./finding.ts"
 import { type KafkaFixture, until, withFixture } from "./fixture.ts"

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from "vitest"
 import { historyOf, judgeHistory } from "../../src/index.ts"
-import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
 import { abortedSuccessor } from "./aborted-successor.ts"
 import type { FindingResult, RecordedFindingResult } from "./finding.ts"
 import { lastEpochRetry } from "./last-epoch-retry.ts"

@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
-import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import { usesZooKeeper } from "../../src/real-servers/kafka-settings.ts"
-import type { WirePartitionMetadata } from "../../src/wire/kafka/messages.ts"
-import type { WireBatch } from "../../src/wire/kafka/records/batch.ts"
-import { readBatches, recordsOf } from "../../src/wire/kafka/records.ts"
+import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
+import { usesZooKeeper } from "../../tools/real-servers/kafka-settings.ts"
+import type { WirePartitionMetadata } from "../../tools/wire/kafka/messages.ts"
+import type { WireBatch } from "../../tools/wire/kafka/records/batch.ts"
+import { readBatches, recordsOf } from "../../tools/wire/kafka/records.ts"
 
 const brokers = [1, 2, 3]
 

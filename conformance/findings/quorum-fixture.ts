@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs"
-import { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import type { RealClusterPlan } from "../../src/real-servers/kafka-settings.ts"
-import { startupPolling, waitFor } from "../../src/real-servers/waiting.ts"
+import { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
+import type { RealClusterPlan } from "../../tools/real-servers/kafka-settings.ts"
+import { startupPolling, waitFor } from "../../tools/real-servers/waiting.ts"
 import type { FindingRunOptions } from "./finding.ts"
 import { QuorumView } from "./quorum-view.ts"
 

@@ -1,5 +1,5 @@
-import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import type { QuorumMetadata } from "../../src/wire/kafka/messages.ts"
+import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
+import type { QuorumMetadata } from "../../tools/wire/kafka/messages.ts"
 
 const metadataLog = { topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] }
 

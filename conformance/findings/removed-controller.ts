@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import { startupPolling, waitFor } from "../../src/real-servers/waiting.ts"
+import { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
+import { startupPolling, waitFor } from "../../tools/real-servers/waiting.ts"
 import type { FindingResult, FindingRunOptions, ReproducibleFinding } from "./finding.ts"
 import { QuorumView } from "./quorum-view.ts"
 

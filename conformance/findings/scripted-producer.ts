@@ -1,16 +1,16 @@
-import { waitFor } from "../../src/real-servers/waiting.ts"
-import { firstProtocol } from "../../src/wire/kafka/apis/transactions.ts"
-import type { Api } from "../../src/wire/kafka/messages.ts"
-import type { KafkaCall, TopicPartitionName } from "../../src/wire/recorder/kafka/calls/call.ts"
-import type { produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
+import { waitFor } from "../../tools/real-servers/waiting.ts"
+import { firstProtocol } from "../../tools/wire/kafka/apis/transactions.ts"
+import type { Api } from "../../tools/wire/kafka/messages.ts"
+import type { KafkaCall, TopicPartitionName } from "../../tools/wire/recorder/kafka/calls/call.ts"
+import type { produce } from "../../tools/wire/recorder/kafka/calls/logs.ts"
 import {
   addPartition,
   endTransaction,
   initProducer,
   type ProducerInstance,
-} from "../../src/wire/recorder/kafka/calls/transactions.ts"
-import type { KafkaCallResult, KafkaClient } from "../../src/wire/recorder/kafka/client.ts"
-import { ProducerEpoch } from "../../src/wire/recorder/kafka/producer-epoch.ts"
+} from "../../tools/wire/recorder/kafka/calls/transactions.ts"
+import type { KafkaCallResult, KafkaClient } from "../../tools/wire/recorder/kafka/client.ts"
+import { ProducerEpoch } from "../../tools/wire/recorder/kafka/producer-epoch.ts"
 
 export type ScriptedProtocol = "KIP-98" | "KIP-890"
 

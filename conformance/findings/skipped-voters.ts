@@ -1,4 +1,4 @@
-import { startupPolling, waitFor } from "../../src/real-servers/waiting.ts"
+import { startupPolling, waitFor } from "../../tools/real-servers/waiting.ts"
 import type { FindingResult, FindingRunOptions, ReproducibleFinding } from "./finding.ts"
 import { MetadataWrites } from "./metadata-writes.ts"
 import { type QuorumFixture, withQuorum } from "./quorum-fixture.ts"

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto"
 import { appendFileSync, readFileSync } from "node:fs"
 import { join } from "node:path"
-import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
 import type { FindingResult, FindingRunOptions, ReproducibleFinding } from "./finding.ts"
 import { type KafkaFixture, until, withFixture } from "./fixture.ts"
 import { disks, failDisk, observeDisks, watchSeconds } from "./log-directories.ts"

@@ -1,22 +1,22 @@
 import { join } from "node:path"
 import { systems } from "../../properties/systems.ts"
-import { formatDeviationLines, formatExecutedMove } from "../../src/cli/replay/real-report.ts"
-import { ReproductionRunner } from "../../src/commands/real-replay/pauses/plan-runner.ts"
-import { retryIfDisturbed } from "../../src/commands/real-replay/real/errors.ts"
-import type { RealClusterOptions } from "../../src/commands/real-replay/real/settings.ts"
+import { formatDeviationLines, formatExecutedMove } from "../../tools/real/cli/real-report.ts"
+import { ReproductionRunner } from "../../tools/real/pauses/plan-runner.ts"
+import { retryIfDisturbed } from "../../tools/real/cluster/errors.ts"
+import type { RealClusterOptions } from "../../tools/real/cluster/settings.ts"
 import {
   isObstacle,
   type PlannedMove,
   type ReproductionPlan,
   type ReproductionRound,
-} from "../../src/commands/real-replay/reproduce/plan.ts"
-import { createPlan } from "../../src/commands/real-replay/reproduce/planner.ts"
-import { type ReproductionResult, runPlan } from "../../src/commands/real-replay/reproduce/run-plan.ts"
+} from "../../tools/real/reproduce/plan.ts"
+import { createPlan } from "../../tools/real/reproduce/planner.ts"
+import { type ReproductionResult, runPlan } from "../../tools/real/reproduce/run-plan.ts"
 import { readTrace, type Trace } from "../../src/formats/trace/read.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { HistoryRecorder } from "../../src/wire/recorder/history.ts"
-import { fetchFrom } from "../../src/wire/recorder/kafka/calls/logs.ts"
-import { KafkaClient } from "../../src/wire/recorder/kafka/client.ts"
+import { HistoryRecorder } from "../../tools/wire/recorder/history.ts"
+import { fetchFrom } from "../../tools/wire/recorder/kafka/calls/logs.ts"
+import { KafkaClient } from "../../tools/wire/recorder/kafka/client.ts"
 import { type FindingRunOptions, judgeRun, type RecordedFindingResult } from "./finding.ts"
 import { type PartitionColumn, PartitionObserver } from "./partition-view.ts"
 

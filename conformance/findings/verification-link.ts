@@ -1,5 +1,5 @@
-import type { RealClusterPlan } from "../../src/real-servers/kafka-settings.ts"
-import { type RelayInterceptor, startRelay } from "../../src/wire/relay.ts"
+import type { RealClusterPlan } from "../../tools/real-servers/kafka-settings.ts"
+import { type RelayInterceptor, startRelay } from "../../tools/wire/relay.ts"
 
 /** A relay through which one broker reaches itself, so that a run can delay the coordinator's response to a verification. */
 export interface VerificationLink {

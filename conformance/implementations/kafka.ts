@@ -1,7 +1,7 @@
 import { parseArgs } from "node:util"
 import { toWriteResult } from "../../src/adapters/cluster/partition-model.ts"
 import { exitCodes } from "../../src/cli/exit.ts"
-import { RealCluster } from "../../src/commands/real-replay/real/real-cluster.ts"
+import { RealCluster } from "../../tools/real/cluster/real-cluster.ts"
 import type { LockstepMove, PartitionView, RecordWrite, ServerEvent } from "../../src/driver/instance/recording.ts"
 import {
   type PartitionImplementation,

@@ -3,8 +3,8 @@ import {
   type KafkaLine as Line,
   listWrites,
   type RecordedKafkaOperation as Operation,
-} from "../../src/commands/test/concurrent/kafka/counts.ts"
-import { pairOperations, succeeded } from "../../src/commands/test/concurrent/operations.ts"
+} from "../../tools/test/concurrent/kafka/counts.ts"
+import { pairOperations, succeeded } from "../../tools/test/concurrent/operations.ts"
 import { historyOf } from "../../src/index.ts"
 import { checkResponses } from "../../src/oracle/history/judge-history.ts"
 import { type RealHistoryRecorder, startRecorder } from "../recorder.ts"

@@ -4,8 +4,8 @@ import {
   listTransactionOperations,
   listWrites,
   type RecordedKafkaOperation,
-} from "../../src/commands/test/concurrent/kafka/counts.ts"
-import { pairOperations, succeeded } from "../../src/commands/test/concurrent/operations.ts"
+} from "../../tools/test/concurrent/kafka/counts.ts"
+import { pairOperations, succeeded } from "../../tools/test/concurrent/operations.ts"
 
 export const valuesOf = ({ value, values = [] }: KafkaLine): readonly string[] =>
   value === undefined ? values : [value]

@@ -1,5 +1,5 @@
-import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import { waitFor } from "../../src/real-servers/waiting.ts"
+import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
+import { waitFor } from "../../tools/real-servers/waiting.ts"
 import type { FaultableServers } from "../faults.ts"
 
 /** The leader of each partition, once every broker knows that all replicas are in sync. */

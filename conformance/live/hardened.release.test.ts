@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from "vitest"
-import { surviveLive } from "../../src/commands/survive/survive-live.ts"
-import type { TestOptions } from "../../src/commands/test/options.ts"
-import { testServer } from "../../src/commands/test/test-server.ts"
+import { surviveLive } from "../../tools/survive/survive-live.ts"
+import type { TestOptions } from "../../tools/test/options.ts"
+import { testServer } from "../../tools/test/test-server.ts"
 import { loginOf, startConfigured } from "./valid-configs/kafka.ts"
 
 let started: Awaited<ReturnType<typeof startConfigured>>

@@ -1,7 +1,7 @@
-import { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import type { RealClusterPlan } from "../../src/real-servers/kafka-settings.ts"
-import type { KafkaRelease } from "../../src/real-servers/releases.ts"
-import type { ServerProperties } from "../../src/real-servers/server-processes.ts"
+import { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
+import type { RealClusterPlan } from "../../tools/real-servers/kafka-settings.ts"
+import type { KafkaRelease } from "../../tools/real-servers/releases.ts"
+import type { ServerProperties } from "../../tools/real-servers/server-processes.ts"
 
 /** Real Kafka with its usual time limits, to pass `quorate test`. 3.9.1 runs with ZooKeeper. */
 export function startHealthyKafka(

@@ -1,8 +1,8 @@
 import fc from "fast-check"
-import { pick } from "../../src/commands/test/concurrent/random.ts"
-import type { MessageStruct } from "../../src/wire/kafka/codec.ts"
-import type { WireField, WireFields } from "../../src/wire/kafka/fields.ts"
-import { type Api, apis } from "../../src/wire/kafka/messages.ts"
+import { pick } from "../../tools/test/concurrent/random.ts"
+import type { MessageStruct } from "../../tools/wire/kafka/codec.ts"
+import type { WireField, WireFields } from "../../tools/wire/kafka/fields.ts"
+import { type Api, apis } from "../../tools/wire/kafka/messages.ts"
 import {
   type EditableResponse,
   editBatches,

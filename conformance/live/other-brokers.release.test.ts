@@ -1,8 +1,8 @@
 import { join } from "node:path"
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
-import { readCases } from "../../src/commands/test/files/cases.ts"
-import { testServer } from "../../src/commands/test/test-server.ts"
-import { listDivergences } from "../../src/commands/test/verdict.ts"
+import { readCases } from "../../tools/test/files/cases.ts"
+import { testServer } from "../../tools/test/test-server.ts"
+import { listDivergences } from "../../tools/test/verdict.ts"
 import { folderOf, startOtherBroker } from "../servers/other-brokers.ts"
 
 /** For each broker, some features, and divergences that random runs of them must find. */

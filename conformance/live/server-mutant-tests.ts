@@ -1,6 +1,6 @@
 import { expect, inject, test } from "vitest"
-import { listDivergences } from "../../src/commands/test/verdict.ts"
-import { kafkaModel } from "../../src/oracle/strict/kafka/index.ts"
+import { listDivergences } from "../../tools/test/verdict.ts"
+import { kafkaModel } from "../../tools/strict/kafka/index.ts"
 import { type Portion, selectPortion } from "../../test/helpers/sample.ts"
 import { concurrentServerMutants } from "./mutants/concurrency.ts"
 import { serverMutants } from "./mutants/index.ts"

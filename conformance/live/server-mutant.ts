@@ -1,8 +1,8 @@
 import type { Socket } from "node:net"
-import type { StructOf } from "../../src/wire/kafka/fields.ts"
-import type { Api, apis, KafkaRequests, KafkaResponses, Sparse } from "../../src/wire/kafka/messages.ts"
-import { isData, type WireBatch, type WireRecord } from "../../src/wire/kafka/records/batch.ts"
-import { readBatches, writeBatches } from "../../src/wire/kafka/records.ts"
+import type { StructOf } from "../../tools/wire/kafka/fields.ts"
+import type { Api, apis, KafkaRequests, KafkaResponses, Sparse } from "../../tools/wire/kafka/messages.ts"
+import { isData, type WireBatch, type WireRecord } from "../../tools/wire/kafka/records/batch.ts"
+import { readBatches, writeBatches } from "../../tools/wire/kafka/records.ts"
 
 type Editable<Value> = Value extends Buffer | bigint | string | number | boolean | null
   ? Value

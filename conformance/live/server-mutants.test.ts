@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { selectRules } from "../../src/commands/test/catalog.ts"
-import { kafkaModel } from "../../src/oracle/strict/kafka/index.ts"
+import { selectRules } from "../../tools/test/catalog.ts"
+import { kafkaModel } from "../../tools/strict/kafka/index.ts"
 import { concurrentServerMutants } from "./mutants/concurrency.ts"
 import { serverMutants } from "./mutants/index.ts"
 

@@ -1,4 +1,4 @@
-import { checkRelease } from "../../src/real-servers/releases.ts"
+import { checkRelease } from "../../tools/real-servers/releases.ts"
 import { QuorateError } from "../../src/support/errors.ts"
 import { runCommand } from "../run-command.ts"
 import { recordSeeds, useFiles } from "./commands.ts"

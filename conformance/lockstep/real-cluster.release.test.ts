@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from "vitest"
-import { RealCluster } from "../../src/commands/real-replay/real/real-cluster.ts"
-import { startupPolling, waitFor } from "../../src/real-servers/waiting.ts"
+import { RealCluster } from "../../tools/real/cluster/real-cluster.ts"
+import { startupPolling, waitFor } from "../../tools/real-servers/waiting.ts"
 
 test("a round shows what happens beside its move: a lost session spoils it, and a broker that ends is named", async () => {
   const cluster = await RealCluster.start(

@@ -2,8 +2,8 @@ import { spawn } from "node:child_process"
 import { once } from "node:events"
 import { existsSync } from "node:fs"
 import { expect, test } from "vitest"
-import { waitFor } from "../../src/real-servers/waiting.ts"
-import { modeOf } from "../../src/real-servers/zookeeper-server.ts"
+import { waitFor } from "../../tools/real-servers/waiting.ts"
+import { modeOf } from "../../tools/real-servers/zookeeper-server.ts"
 
 /** Starts servers, says where they are, and never ends by itself. */
 const program = `

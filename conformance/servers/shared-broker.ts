@@ -1,6 +1,6 @@
 import type { TestProject } from "vitest/node"
-import type { Address } from "../../src/wire/dial.ts"
-import { parseUrl } from "../../src/wire/url.ts"
+import type { Address } from "../../tools/wire/dial.ts"
+import { parseUrl } from "../../tools/wire/url.ts"
 import { startHealthyKafka } from "../live/healthy-kafka.ts"
 import { archiveClasses } from "./class-archives.ts"
 

@@ -6,9 +6,9 @@ import { delimiter, join } from "node:path"
 import { afterAll, expect, onTestFinished, test } from "vitest"
 import { parseAllDocuments } from "yaml"
 import { bundledCommand } from "../../scripts/bundled-command.ts"
-import { waitFor } from "../../src/real-servers/waiting.ts"
+import { waitFor } from "../../tools/real-servers/waiting.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { reservePorts } from "../../src/wire/ports.ts"
+import { reservePorts } from "../../tools/wire/ports.ts"
 
 const examples = join(packageRoot, "examples/shards")
 const bin = bundledCommand()

@@ -1,7 +1,7 @@
-import { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import { shortTimeouts } from "../../src/real-servers/kafka-settings.ts"
-import type { KafkaRelease } from "../../src/real-servers/releases.ts"
-import type { ServerProperties } from "../../src/real-servers/server-processes.ts"
+import { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
+import { shortTimeouts } from "../../tools/real-servers/kafka-settings.ts"
+import type { KafkaRelease } from "../../tools/real-servers/releases.ts"
+import type { ServerProperties } from "../../tools/real-servers/server-processes.ts"
 import { partitions } from "./application.ts"
 
 /** Starts nodes that are both brokers and controllers. */

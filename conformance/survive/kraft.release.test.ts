@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
-import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import { waitFor } from "../../src/real-servers/waiting.ts"
+import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
+import { waitFor } from "../../tools/real-servers/waiting.ts"
 import { ProbeApplication, partitions, topic } from "./application.ts"
 import { startCombinedNodes } from "./combined-nodes.ts"
 import { eventually, fetchLeaders, keepsWorking, waitUntilSettled } from "./observations.ts"

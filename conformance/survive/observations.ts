@@ -1,6 +1,6 @@
-import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import { startupPolling, waitFor } from "../../src/real-servers/waiting.ts"
-import type { KafkaResponses } from "../../src/wire/kafka/messages.ts"
+import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
+import { startupPolling, waitFor } from "../../tools/real-servers/waiting.ts"
+import type { KafkaResponses } from "../../tools/wire/kafka/messages.ts"
 import { RequestFailedError } from "./application.ts"
 
 const polling = { seconds: 90, pause: 200 }

@@ -1,6 +1,6 @@
 import { expect, vi } from "vitest"
-import { surviveLive } from "../../src/commands/survive/survive-live.ts"
-import type { RealKafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import { surviveLive } from "../../tools/survive/survive-live.ts"
+import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
 import { quorate } from "../../test/helpers/toy-io.ts"
 
 /** The columns of a row in the table of `quorate survive`. */

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, inject, test } from "vitest"
-import { waitFor } from "../../src/real-servers/waiting.ts"
-import { KafkaConnection } from "../../src/wire/kafka/connection.ts"
-import { only } from "../../src/wire/kafka/messages.ts"
-import { readRecords, writeBatch } from "../../src/wire/kafka/records.ts"
-import { listen } from "../../src/wire/listen.ts"
+import { waitFor } from "../../tools/real-servers/waiting.ts"
+import { KafkaConnection } from "../../tools/wire/kafka/connection.ts"
+import { only } from "../../tools/wire/kafka/messages.ts"
+import { readRecords, writeBatch } from "../../tools/wire/kafka/records.ts"
+import { listen } from "../../tools/wire/listen.ts"
 
 /** The other suites keep all cores busy, so a response may take long. */
 const timeoutMs = 60_000

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
-import { ensureJars } from "../../src/real-servers/jars.ts"
-import type { WireField, WireFields } from "../../src/wire/kafka/fields.ts"
-import { apis } from "../../src/wire/kafka/messages.ts"
+import { ensureJars } from "../../tools/real-servers/jars.ts"
+import type { WireField, WireFields } from "../../tools/wire/kafka/fields.ts"
+import { apis } from "../../tools/wire/kafka/messages.ts"
 
 /** A message as Kafka describes it, in the jar of its clients. */
 interface Schema {

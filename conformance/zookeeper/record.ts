@@ -1,7 +1,7 @@
-import { ZooKeeperWorkload } from "../../src/commands/test/concurrent/zookeeper/index.ts"
-import type { ZooKeeperEnsemble } from "../../src/real-servers/zookeeper-ensemble.ts"
-import { addressOf } from "../../src/real-servers/zookeeper-server.ts"
-import { HistoryRecorder } from "../../src/wire/recorder/history.ts"
+import { ZooKeeperWorkload } from "../../tools/test/concurrent/zookeeper/index.ts"
+import type { ZooKeeperEnsemble } from "../../tools/real-servers/zookeeper-ensemble.ts"
+import { addressOf } from "../../tools/real-servers/zookeeper-server.ts"
+import { HistoryRecorder } from "../../tools/wire/recorder/history.ts"
 import { type HistoryPlan, recordPhase } from "../faults.ts"
 
 /** Clients work below a new node while servers fail. Once all of them are back, everything is read at each server. */

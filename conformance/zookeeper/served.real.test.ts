@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { expect, onTestFinished, test } from "vitest"
 import { historyInFile, judgeHistory, testServer } from "../../src/index.ts"
-import { startEnsemble } from "../../src/serve/index.ts"
+import { startEnsemble } from "../../tools/serve/index.ts"
 import { temporaryFile } from "../../test/helpers/temporary-file.ts"
 
 test("a served ensemble passes `test`, and `judge` allows its history through a crash and a partition of the leader", async () => {

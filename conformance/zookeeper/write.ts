@@ -1,6 +1,6 @@
-import { waitFor } from "../../src/real-servers/waiting.ts"
-import type { WriteOperation } from "../../src/wire/zookeeper/operations.ts"
-import { ZooKeeperWireSession } from "../../src/wire/zookeeper/session.ts"
+import { waitFor } from "../../tools/real-servers/waiting.ts"
+import type { WriteOperation } from "../../tools/wire/zookeeper/operations.ts"
+import { ZooKeeperWireSession } from "../../tools/wire/zookeeper/session.ts"
 
 /** Writes in a new session, as soon as the server on this port accepts one. */
 export async function writeAt(port: number, operation: WriteOperation): Promise<void> {

@@ -1,8 +1,8 @@
 import { parseArgs } from "node:util"
 import { installLockProgram, lockBugs } from "../../conformance/locks/bugs.ts"
-import { testLocks } from "../../src/commands/chaos/library.ts"
-import type { LockApplication, LockFault } from "../../src/commands/chaos/locks/types.ts"
-import { formatChaosReport } from "../../src/commands/chaos/report-text.ts"
+import { testLocks } from "../../tools/chaos/library.ts"
+import type { LockApplication, LockFault } from "../../tools/chaos/locks/types.ts"
+import { formatChaosReport } from "../../tools/chaos/report-text.ts"
 import { formatCount } from "../../src/support/text.ts"
 
 /*

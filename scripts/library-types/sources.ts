@@ -8,7 +8,7 @@ import { normaliseName } from "../../src/support/nearest.ts"
 import { type SchemaShape, shapeOf, shapesAt } from "../../src/support/shape.ts"
 import { partAt } from "../../src/support/validate.ts"
 import { readDocument } from "../../src/support/yaml/document.ts"
-import { loadTable, type SettingScope } from "../../src/wire/kafka/settings/catalogue.ts"
+import { loadTable, type SettingScope } from "../../src/deployment/kafka-settings/catalogue.ts"
 
 const topicSection = "kafka.topics.*"
 

@@ -57,7 +57,7 @@ const table: Readonly<Record<string, Command>> = {
     pointsToHelp: true,
   },
   serve: {
-    load: async () => (await import("./serve/command.ts")).serve,
+    load: async () => (await import("../../tools/serve/cli/command.ts")).serve,
     systems: "none",
     compiler: "unchanged",
     input: "console",
@@ -66,7 +66,7 @@ const table: Readonly<Record<string, Command>> = {
     pointsToHelp: true,
   },
   chaos: {
-    load: async () => (await import("./chaos/command.ts")).chaos,
+    load: async () => (await import("../../tools/chaos/cli/command.ts")).chaos,
     systems: "none",
     onStop: "clean up",
     followsLauncher: true,
@@ -81,10 +81,10 @@ const table: Readonly<Record<string, Command>> = {
     endsThread: true,
     pointsToHelp: true,
   },
-  vectors: { load: async () => (await import("./reference/vectors.ts")).vectors, systems: "none" },
+  vectors: { load: async () => (await import("../../tools/vectors/cli/command.ts")).vectors, systems: "none" },
   quorum: { load: async () => (await import("./quorum/command.ts")).quorum, systems: "none" },
   survive: {
-    load: async () => (await import("./survive/command.ts")).survive,
+    load: async () => (await import("../../tools/survive/cli/command.ts")).survive,
     systems: "none",
     pointsToHelp: true,
     compiler: "late",

@@ -3,9 +3,9 @@ import type { DrawnStep, TraceDiagram } from "../formats/picture/picture.ts"
 import type { DrawnRun } from "../formats/picture/run.ts"
 import type { TraceData } from "../formats/trace/trace.ts"
 import type { HistoryTimeline } from "../oracle/history/timeline.ts"
-import type { ChaosPage } from "./chaos/data.ts"
+import type { ChaosPage } from "../../tools/chaos/page/data.ts"
 import type { PageReport } from "./page-report.ts"
-import type { TestPage } from "./test-page-data.ts"
+import type { TestPage } from "../../tools/test/page/data.ts"
 
 /** What a page is about, and what became of it. */
 export interface PageHeading {

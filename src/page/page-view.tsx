@@ -1,11 +1,11 @@
 import { AdapterView } from "./adapter-page.tsx"
-import { ChaosView } from "./chaos/view.tsx"
+import { ChaosView } from "../../tools/chaos/page/view.tsx"
 import { HistoryView } from "./history-page.tsx"
 import type { ExplorerFactory } from "./own-run/use-run.ts"
 import type { PageData } from "./page-data.ts"
 import { PlanView } from "./plan-page.tsx"
-import { SurviveView } from "./survive-page.tsx"
-import { TestView } from "./test-page.tsx"
+import { SurviveView } from "../../tools/survive/page/view.tsx"
+import { TestView } from "../../tools/test/page/view.tsx"
 import { TraceView } from "./trace-page.tsx"
 
 /** The view for each kind of page. */

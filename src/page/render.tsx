@@ -1,5 +1,5 @@
 import { renderToString } from "preact-render-to-string"
-import chaosStyle from "./chaos/style.css"
+import chaosStyle from "../../tools/chaos/page/style.css"
 import layout from "./layout.css"
 import type { PageData, RenderedPage } from "./page-data.ts"
 import { PageView } from "./page-view.tsx"

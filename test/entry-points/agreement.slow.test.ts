@@ -4,9 +4,9 @@ import { writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import fc from "fast-check"
 import { expect, onTestFinished, test } from "vitest"
-import { startServedCluster } from "../../src/commands/chaos/cluster/served.ts"
-import { withClusterOption } from "../../src/commands/chaos/options/cluster.ts"
-import { createSetup } from "../../src/commands/chaos/options/setup.ts"
+import { startServedCluster } from "../../tools/chaos/cluster/served.ts"
+import { withClusterOption } from "../../tools/chaos/options/cluster.ts"
+import { createSetup } from "../../tools/chaos/options/setup.ts"
 import { loadIncident } from "../../src/incidents/load.ts"
 import {
   assertRuns,

@@ -1,5 +1,5 @@
 import fc from "fast-check"
-import { DecodeError } from "../../src/wire/decode-error.ts"
+import { DecodeError } from "../../tools/wire/decode-error.ts"
 
 /** Bytes that make a length or a count zero, negative, huge or endless. */
 const oddBytes = fc.oneof(fc.constantFrom(0, 0x7f, 0x80, 0xff), fc.nat(255))

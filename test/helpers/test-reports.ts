@@ -1,10 +1,10 @@
 import { formatJunit } from "../../src/cli/print/junit-report.ts"
 import { renderPage } from "../../src/cli/print/page-text.ts"
-import { toJunitInput } from "../../src/cli/test/junit.ts"
-import { createTestPage } from "../../src/cli/test/page.ts"
-import type { Divergence, TestReport } from "../../src/commands/test/report.ts"
-import { decideTest, type PhaseResults } from "../../src/commands/test/verdict.ts"
-import type { StrictRule } from "../../src/oracle/strict/core/rule.ts"
+import { toJunitInput } from "../../tools/test/cli/junit.ts"
+import { createTestPage } from "../../tools/test/cli/page.ts"
+import type { Divergence, TestReport } from "../../tools/test/report.ts"
+import { decideTest, type PhaseResults } from "../../tools/test/verdict.ts"
+import type { StrictRule } from "../../tools/strict/core/rule.ts"
 import type { Report } from "../../src/report/report.ts"
 
 const rule = (name: string, kind: StrictRule["kind"], says: string): StrictRule => ({

@@ -66,7 +66,7 @@ test("the command loads the wire layer only when it talks to a server", () => {
   const entry = "src/cli/worker.js"
   expect(modulesOf(entry, atOnce)).toContain("src/support/errors.ts")
   expect(modulesOf(entry, atOnce).filter(talksToServers)).toEqual([])
-  expect(modulesOf(entry, everNeeded)).toContain("src/wire/message-socket.ts")
+  expect(modulesOf(entry, everNeeded)).toContain("tools/wire/message-socket.ts")
 })
 
 /** The file into which a module was bundled. */
@@ -78,7 +78,7 @@ const chunkOf = (module: string): string =>
 test("quorate test loads the model of a cluster only for --adapter", () => {
   const ofKraft = (module: string): boolean => module.startsWith("src/model/kraft/")
   expect(modulesOf(chunkOf("src/cli/test/command.ts"), atOnce).filter(ofKraft)).toEqual([])
-  for (const module of ["src/cli/test/run.ts", "src/cli/test/rules.ts"])
+  for (const module of ["tools/test/cli/run.ts", "tools/test/cli/rules.ts"])
     expect(modulesOf(chunkOf(module), everNeeded).filter(ofKraft)).toEqual([])
   expect(modulesOf(chunkOf("src/cli/test/adapter.ts"), atOnce).some(ofKraft)).toBe(true)
 })

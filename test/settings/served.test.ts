@@ -2,10 +2,10 @@
 
 import { expect, test } from "vitest"
 import { kafkaSettings, type SettingRow } from "../../src/model/broker/known-settings/table.ts"
-import { createPlan } from "../../src/serve/plan.ts"
-import { isBrokerSetting } from "../../src/serve/settings/initial.ts"
-import { effectiveSettings } from "../../src/serve/settings.ts"
-import { loadTable } from "../../src/wire/kafka/settings/catalogue.ts"
+import { createPlan } from "../../tools/serve/plan.ts"
+import { isBrokerSetting } from "../../tools/serve/settings/initial.ts"
+import { effectiveSettings } from "../../tools/serve/settings.ts"
+import { loadTable } from "../../src/deployment/kafka-settings/catalogue.ts"
 
 const rowOf = (name: string): SettingRow | undefined =>
   kafkaSettings.find((row) => (row.name.endsWith("*") ? name.startsWith(row.name.slice(0, -1)) : row.name === name))

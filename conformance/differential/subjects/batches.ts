@@ -1,9 +1,9 @@
 import fc from "fast-check"
-import { oneOf } from "../../../src/oracle/strict/core/feature.ts"
-import { recordCount } from "../../../src/oracle/strict/kafka/logs/arguments.ts"
-import { compressions, newBatch, type WireBatch } from "../../../src/wire/kafka/records/batch.ts"
-import { batchLayout } from "../../../src/wire/kafka/records/produced.ts"
-import { writeBatches } from "../../../src/wire/kafka/records.ts"
+import { oneOf } from "../../../tools/strict/core/feature.ts"
+import { recordCount } from "../../../tools/strict/kafka/logs/arguments.ts"
+import { compressions, newBatch, type WireBatch } from "../../../tools/wire/kafka/records/batch.ts"
+import { batchLayout } from "../../../tools/wire/kafka/records/produced.ts"
+import { writeBatches } from "../../../tools/wire/kafka/records.ts"
 import { mostly } from "../subject.ts"
 
 const hour = 3_600_000

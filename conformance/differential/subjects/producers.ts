@@ -1,5 +1,5 @@
 import fc from "fast-check"
-import type { WireBatch } from "../../../src/wire/kafka/records/batch.ts"
+import type { WireBatch } from "../../../tools/wire/kafka/records/batch.ts"
 import type { RequestVersionLimits } from "../pair.ts"
 import { mostly } from "../subject.ts"
 import { type BatchPlan, batchPlan, encodeBatchPlan } from "./batches.ts"

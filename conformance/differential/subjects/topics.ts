@@ -1,5 +1,5 @@
 import fc from "fast-check"
-import { uuid } from "../../../src/wire/kafka/fields.ts"
+import { uuid } from "../../../tools/wire/kafka/fields.ts"
 import type { ServerPair } from "../pair.ts"
 import { mostly, step, subject } from "../subject.ts"
 import { pickSetting, settingChoice } from "./settings.ts"

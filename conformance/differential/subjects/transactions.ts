@@ -1,5 +1,5 @@
 import fc from "fast-check"
-import { firstProtocol } from "../../../src/wire/kafka/apis/transactions.ts"
+import { firstProtocol } from "../../../tools/wire/kafka/apis/transactions.ts"
 import type { RequestVersionLimits, ServerPair } from "../pair.ts"
 import { type DifferentialStep, type DifferentialSubject, mostly, step, subject } from "../subject.ts"
 import {

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import type { WireBatch } from "../../../src/wire/kafka/records/batch.ts"
+import type { WireBatch } from "../../../tools/wire/kafka/records/batch.ts"
 import type { FindingResult, FindingRunOptions } from "../finding.ts"
 import { type KafkaFixture, withFixture } from "../fixture.ts"
 import type { KeyedTopic } from "./keyed-topic.ts"

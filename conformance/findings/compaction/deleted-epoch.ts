@@ -1,4 +1,4 @@
-import { waitFor } from "../../../src/real-servers/waiting.ts"
+import { waitFor } from "../../../tools/real-servers/waiting.ts"
 import type { FindingResult, FindingRunOptions, ReproducibleFinding } from "../finding.ts"
 import type { KafkaFixture } from "../fixture.ts"
 import { readLogFile } from "../partition-view.ts"

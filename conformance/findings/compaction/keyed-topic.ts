@@ -1,14 +1,14 @@
-import { waitFor } from "../../../src/real-servers/waiting.ts"
-import { type KafkaResponses, only } from "../../../src/wire/kafka/messages.ts"
-import { newBatch, type WireBatch } from "../../../src/wire/kafka/records/batch.ts"
-import { readBatches, withoutAborted, writeBatches } from "../../../src/wire/kafka/records.ts"
+import { waitFor } from "../../../tools/real-servers/waiting.ts"
+import { type KafkaResponses, only } from "../../../tools/wire/kafka/messages.ts"
+import { newBatch, type WireBatch } from "../../../tools/wire/kafka/records/batch.ts"
+import { readBatches, withoutAborted, writeBatches } from "../../../tools/wire/kafka/records.ts"
 import {
   type FetchIsolation,
   fetchFrom,
   listOffsets,
   type ProduceAcks,
   produce,
-} from "../../../src/wire/recorder/kafka/calls/logs.ts"
+} from "../../../tools/wire/recorder/kafka/calls/logs.ts"
 import type { KafkaFixture } from "../fixture.ts"
 import { PartitionObserver } from "../partition-view.ts"
 import { requireOk, ScriptedProducer } from "../scripted-producer.ts"

@@ -1,4 +1,4 @@
-import { isData, type WireBatch } from "../../../src/wire/kafka/records/batch.ts"
+import { isData, type WireBatch } from "../../../tools/wire/kafka/records/batch.ts"
 import type { FindingResult, FindingRunOptions, ReproducibleFinding } from "../finding.ts"
 import type { KafkaFixture } from "../fixture.ts"
 import { requireOk } from "../scripted-producer.ts"

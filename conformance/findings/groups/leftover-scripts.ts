@@ -2,8 +2,8 @@
 
 import { setTimeout as sleep } from "node:timers/promises"
 import { invariant } from "../../../src/support/errors.ts"
-import { errorName } from "../../../src/wire/kafka/errors.ts"
-import type { Api, KafkaRequests, KafkaResponses } from "../../../src/wire/kafka/messages.ts"
+import { errorName } from "../../../tools/wire/kafka/errors.ts"
+import type { Api, KafkaRequests, KafkaResponses } from "../../../tools/wire/kafka/messages.ts"
 import { until } from "../fixture.ts"
 import type { GroupScript, JavaConsumer, JavaConsumerGroup } from "./java-consumers.ts"
 import { awaitState, classic, happensSoon, instance, modern, startAlone, stopPolling } from "./script-parts.ts"

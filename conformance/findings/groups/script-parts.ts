@@ -1,4 +1,4 @@
-import { waitFor } from "../../../src/real-servers/waiting.ts"
+import { waitFor } from "../../../tools/real-servers/waiting.ts"
 import { until } from "../fixture.ts"
 import type { JavaConsumer, JavaConsumerGroup } from "./java-consumers.ts"
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { invariant } from "../../../src/support/errors.ts"
-import { errorName } from "../../../src/wire/kafka/errors.ts"
+import { errorName } from "../../../tools/wire/kafka/errors.ts"
 import { until } from "../fixture.ts"
 import type { GroupScript, JavaConsumer } from "./java-consumers.ts"
 import { leftoverScripts } from "./leftover-scripts.ts"

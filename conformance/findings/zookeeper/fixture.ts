@@ -3,18 +3,18 @@
 // - The session is the only source of transactions. It moves between servers, because a new session would be a transaction too.
 // - An election is started only among a bare majority. All of its servers must agree, so the winner does not depend on timing.
 import { delimiter, resolve } from "node:path"
-import { ensureJars } from "../../../src/real-servers/jars.ts"
-import type { ServerRelease } from "../../../src/real-servers/releases.ts"
-import type { ServerProperties } from "../../../src/real-servers/server-processes.ts"
-import { ZooKeeperEnsemble } from "../../../src/real-servers/zookeeper-ensemble.ts"
+import { ensureJars } from "../../../tools/real-servers/jars.ts"
+import type { ServerRelease } from "../../../tools/real-servers/releases.ts"
+import type { ServerProperties } from "../../../tools/real-servers/server-processes.ts"
+import { ZooKeeperEnsemble } from "../../../tools/real-servers/zookeeper-ensemble.ts"
 import {
   modeOf,
   type RealZooKeeperServer,
   startZooKeeper,
   zookeeperName,
-} from "../../../src/real-servers/zookeeper-server.ts"
-import type { ZooKeeperWireOperation } from "../../../src/wire/zookeeper/operations.ts"
-import { type SessionCallSuccess, ZooKeeperWireSession } from "../../../src/wire/zookeeper/session.ts"
+} from "../../../tools/real-servers/zookeeper-server.ts"
+import type { ZooKeeperWireOperation } from "../../../tools/wire/zookeeper/operations.ts"
+import { type SessionCallSuccess, ZooKeeperWireSession } from "../../../tools/wire/zookeeper/session.ts"
 import type { FindingResult, FindingRunOptions } from "../finding.ts"
 import { until } from "../fixture.ts"
 import { FollowerLink } from "./follower-link.ts"

@@ -1,4 +1,4 @@
-import type { RelayConnection, RelayInterceptor } from "../../../src/wire/relay.ts"
+import type { RelayConnection, RelayInterceptor } from "../../../tools/wire/relay.ts"
 
 const packetTypes = { ACK: 3, TRUNC: 14 } as const
 

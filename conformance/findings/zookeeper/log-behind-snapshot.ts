@@ -1,4 +1,4 @@
-import type { ServerRelease } from "../../../src/real-servers/releases.ts"
+import type { ServerRelease } from "../../../tools/real-servers/releases.ts"
 import type { FindingResult, ReproducibleFinding } from "../finding.ts"
 import { withEnsemble, zookeeperReleases } from "./fixture.ts"
 

@@ -1,4 +1,4 @@
-import { errorCode } from "../../../src/wire/kafka/errors.ts"
+import { errorCode } from "../../../tools/wire/kafka/errors.ts"
 import {
   type EditableResponse,
   editRequest,

@@ -1,6 +1,6 @@
-import { errorCode } from "../../../src/wire/kafka/errors.ts"
-import { newBatch, type WireBatch } from "../../../src/wire/kafka/records/batch.ts"
-import { readBatches, writeBatches } from "../../../src/wire/kafka/records.ts"
+import { errorCode } from "../../../tools/wire/kafka/errors.ts"
+import { newBatch, type WireBatch } from "../../../tools/wire/kafka/records/batch.ts"
+import { readBatches, writeBatches } from "../../../tools/wire/kafka/records.ts"
 import {
   acknowledgedPartitions,
   type EditableRequest,

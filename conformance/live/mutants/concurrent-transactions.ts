@@ -1,4 +1,4 @@
-import { errorCode } from "../../../src/wire/kafka/errors.ts"
+import { errorCode } from "../../../tools/wire/kafka/errors.ts"
 import { editBatches, editRequest, editResponse, fetchedPartitions, type ServerMutant } from "../server-mutant.ts"
 
 /** Mutants for the properties of the second phase about transactions and committed offsets. */

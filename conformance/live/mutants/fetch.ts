@@ -1,5 +1,5 @@
-import { errorCode } from "../../../src/wire/kafka/errors.ts"
-import type { WireRecord } from "../../../src/wire/kafka/records/batch.ts"
+import { errorCode } from "../../../tools/wire/kafka/errors.ts"
+import type { WireRecord } from "../../../tools/wire/kafka/records/batch.ts"
 import {
   editBatches,
   editRecords,

@@ -1,4 +1,4 @@
-import { errorCode } from "../../../src/wire/kafka/errors.ts"
+import { errorCode } from "../../../tools/wire/kafka/errors.ts"
 import { editResponse, type FilterHooks, type ServerMutant } from "../server-mutant.ts"
 import {
   afterWrite,

@@ -1,4 +1,4 @@
-import { readBatches } from "../../../src/wire/kafka/records.ts"
+import { readBatches } from "../../../tools/wire/kafka/records.ts"
 import { editRequest, editResponse, fetchedPartitions, type ServerMutant } from "../server-mutant.ts"
 
 export const isolationMutants: readonly ServerMutant[] = [

@@ -1,5 +1,5 @@
-import { errorCode, errorName } from "../../../src/wire/kafka/errors.ts"
-import type { Api } from "../../../src/wire/kafka/messages.ts"
+import { errorCode, errorName } from "../../../tools/wire/kafka/errors.ts"
+import type { Api } from "../../../tools/wire/kafka/messages.ts"
 import { type EditableRequest, type EditableResponse, editResponse, type FilterHook } from "../server-mutant.ts"
 
 /** The partitions of all topics in a fetch, in ListOffsets, in its response, and in the response to Metadata. */

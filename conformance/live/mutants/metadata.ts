@@ -1,5 +1,5 @@
-import { errorCode } from "../../../src/wire/kafka/errors.ts"
-import { apis } from "../../../src/wire/kafka/messages.ts"
+import { errorCode } from "../../../tools/wire/kafka/errors.ts"
+import { apis } from "../../../tools/wire/kafka/messages.ts"
 import { editResponse, type ServerMutant } from "../server-mutant.ts"
 import { metadataPartitions, swapError } from "./log-hooks.ts"
 

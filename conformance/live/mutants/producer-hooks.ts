@@ -1,6 +1,6 @@
-import { type ErrorName, errorCode } from "../../../src/wire/kafka/errors.ts"
-import type { WireBatch } from "../../../src/wire/kafka/records/batch.ts"
-import { readBatches } from "../../../src/wire/kafka/records.ts"
+import { type ErrorName, errorCode } from "../../../tools/wire/kafka/errors.ts"
+import type { WireBatch } from "../../../tools/wire/kafka/records/batch.ts"
+import { readBatches } from "../../../tools/wire/kafka/records.ts"
 import {
   acknowledgedPartitions,
   editBatches,

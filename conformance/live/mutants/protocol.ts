@@ -1,7 +1,7 @@
 import { Readable } from "node:stream"
-import type { Api } from "../../../src/wire/kafka/messages.ts"
-import { newBatch } from "../../../src/wire/kafka/records/batch.ts"
-import { writeBatches } from "../../../src/wire/kafka/records.ts"
+import type { Api } from "../../../tools/wire/kafka/messages.ts"
+import { newBatch } from "../../../tools/wire/kafka/records/batch.ts"
+import { writeBatches } from "../../../tools/wire/kafka/records.ts"
 import {
   editResponse,
   type FilterHook,

@@ -1,5 +1,5 @@
-import { errorCode } from "../../../src/wire/kafka/errors.ts"
-import type { Api } from "../../../src/wire/kafka/messages.ts"
+import { errorCode } from "../../../tools/wire/kafka/errors.ts"
+import type { Api } from "../../../tools/wire/kafka/messages.ts"
 import { editResponse, type FilterHooks } from "../server-mutant.ts"
 
 type ErrorName = Parameters<typeof errorCode>[0]

@@ -1,4 +1,4 @@
-import { writeBatch } from "../../../src/wire/kafka/records.ts"
+import { writeBatch } from "../../../tools/wire/kafka/records.ts"
 import {
   type EditableRequest,
   editRequest,

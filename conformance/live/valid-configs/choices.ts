@@ -1,5 +1,5 @@
 import * as fc from "fast-check"
-import type { ServerProperties } from "../../../src/real-servers/server-processes.ts"
+import type { ServerProperties } from "../../../tools/real-servers/server-processes.ts"
 
 /** Valid values of one setting, or of a few that belong together. */
 export type SettingAlternatives = readonly ServerProperties[]

@@ -4,7 +4,7 @@ import {
   type ServerStatuses,
   upOf,
   whyUnrunnable,
-} from "../../../src/commands/real-replay/real/runnable.ts"
+} from "../../../tools/real/cluster/runnable.ts"
 import type { ServerEvent } from "../../../src/driver/instance/recording.ts"
 import type { Chance } from "../../../src/engine/index.ts"
 import { pickWeighted } from "../chance.ts"

@@ -1,4 +1,4 @@
-import { hasQuorum, statusesAfter, upOf } from "../../../src/commands/real-replay/real/runnable.ts"
+import { hasQuorum, statusesAfter, upOf } from "../../../tools/real/cluster/runnable.ts"
 import type { ClusterShape, LockstepMove, RecordedRound, TopicRequest } from "../../../src/driver/instance/recording.ts"
 import type { Chance } from "../../../src/engine/index.ts"
 import { upTo } from "../../../src/model/up-to.ts"

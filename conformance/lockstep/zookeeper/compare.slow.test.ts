@@ -1,6 +1,6 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { listStoredRecordings } from "../../../src/commands/real-replay/recording/stored.ts"
+import { listStoredRecordings } from "../../../src/formats/spec/stored-recordings.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
 import { compareEnsemble } from "./compare.ts"
 import { readEnsembleRecording } from "./recording.ts"

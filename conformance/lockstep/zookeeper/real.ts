@@ -1,18 +1,18 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { sameData } from "../../../src/engine/data.ts"
-import { startupPolling, waitFor } from "../../../src/real-servers/waiting.ts"
-import { ZooKeeperEnsemble } from "../../../src/real-servers/zookeeper-ensemble.ts"
+import { startupPolling, waitFor } from "../../../tools/real-servers/waiting.ts"
+import { ZooKeeperEnsemble } from "../../../tools/real-servers/zookeeper-ensemble.ts"
 import {
   addressOf,
   modeOf,
   type RealZooKeeperServer,
   zookeeperName,
-} from "../../../src/real-servers/zookeeper-server.ts"
+} from "../../../tools/real-servers/zookeeper-server.ts"
 import { invariant } from "../../../src/support/errors.ts"
-import { asConnectionError, ConnectionError } from "../../../src/wire/connection-error.ts"
-import { newSessionCredentials, ZooKeeperConnection } from "../../../src/wire/zookeeper/connection.ts"
-import type { ZooKeeperWireOperation } from "../../../src/wire/zookeeper/operations.ts"
-import { requests, type ZooKeeperWireReply } from "../../../src/wire/zookeeper/requests.ts"
+import { asConnectionError, ConnectionError } from "../../../tools/wire/connection-error.ts"
+import { newSessionCredentials, ZooKeeperConnection } from "../../../tools/wire/zookeeper/connection.ts"
+import type { ZooKeeperWireOperation } from "../../../tools/wire/zookeeper/operations.ts"
+import { requests, type ZooKeeperWireReply } from "../../../tools/wire/zookeeper/requests.ts"
 import {
   type EnsembleMove,
   type EnsembleRecording,

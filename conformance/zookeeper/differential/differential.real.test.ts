@@ -1,6 +1,6 @@
 import { afterAll, expect, test, vi } from "vitest"
-import { ZooKeeperEnsemble } from "../../../src/real-servers/zookeeper-ensemble.ts"
-import { startEnsemble } from "../../../src/serve/index.ts"
+import { ZooKeeperEnsemble } from "../../../tools/real-servers/zookeeper-ensemble.ts"
+import { startEnsemble } from "../../../tools/serve/index.ts"
 import { scripts } from "./scripts.ts"
 import { create } from "./steps.ts"
 import { ZooKeeperTranscript } from "./transcript.ts"

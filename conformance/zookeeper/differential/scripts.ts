@@ -1,6 +1,6 @@
-import { waitFor } from "../../../src/real-servers/waiting.ts"
-import { newSessionCredentials } from "../../../src/wire/zookeeper/connection.ts"
-import { requests } from "../../../src/wire/zookeeper/requests.ts"
+import { waitFor } from "../../../tools/real-servers/waiting.ts"
+import { newSessionCredentials } from "../../../tools/wire/zookeeper/connection.ts"
+import { requests } from "../../../tools/wire/zookeeper/requests.ts"
 import { acl, children, create, exists, get, multi, raw, remove, set } from "./steps.ts"
 import type { TranscriptClient, ZooKeeperTranscript } from "./transcript.ts"
 

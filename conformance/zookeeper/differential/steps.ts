@@ -1,6 +1,6 @@
-import { type JuteReader, JuteWriter } from "../../../src/wire/zookeeper/jute.ts"
-import type { MultiOperation, WriteOperation, ZooKeeperWireOperation } from "../../../src/wire/zookeeper/operations.ts"
-import { readStatus } from "../../../src/wire/zookeeper/responses.ts"
+import { type JuteReader, JuteWriter } from "../../../tools/wire/zookeeper/jute.ts"
+import type { MultiOperation, WriteOperation, ZooKeeperWireOperation } from "../../../tools/wire/zookeeper/operations.ts"
+import { readStatus } from "../../../tools/wire/zookeeper/responses.ts"
 import type { RawRequest } from "./transcript.ts"
 
 export const create = (path: string, mode: { ephemeral?: true; sequential?: true } = {}): WriteOperation => ({

@@ -1,14 +1,14 @@
 import { connect } from "node:net"
 import { text } from "node:stream/consumers"
-import { asConnectionError, ConnectionError } from "../../../src/wire/connection-error.ts"
-import type { Address } from "../../../src/wire/dial.ts"
+import { asConnectionError, ConnectionError } from "../../../tools/wire/connection-error.ts"
+import type { Address } from "../../../tools/wire/dial.ts"
 import {
   newSessionCredentials,
   type SessionCredentials,
   ZooKeeperConnection,
-} from "../../../src/wire/zookeeper/connection.ts"
-import type { ZooKeeperWireOperation } from "../../../src/wire/zookeeper/operations.ts"
-import { requests, type ZooKeeperWireReply, type ZooKeeperWireRequest } from "../../../src/wire/zookeeper/requests.ts"
+} from "../../../tools/wire/zookeeper/connection.ts"
+import type { ZooKeeperWireOperation } from "../../../tools/wire/zookeeper/operations.ts"
+import { requests, type ZooKeeperWireReply, type ZooKeeperWireRequest } from "../../../tools/wire/zookeeper/requests.ts"
 
 /** A request that our client has no operation for. */
 export type RawRequest = ZooKeeperWireRequest & { readonly label: string }

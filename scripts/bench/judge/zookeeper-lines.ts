@@ -1,4 +1,4 @@
-import { newRandom, type SeededRandom } from "../../../src/commands/vectors/vector.ts"
+import { newRandom, type SeededRandom } from "../../../tools/vectors/vector.ts"
 import { upTo } from "../../../src/model/up-to.ts"
 
 /** A request, and what a correct server does with it. A write gets a zxid, even if it is refused. */

@@ -2,8 +2,8 @@ import { spawn } from "node:child_process"
 import { once } from "node:events"
 import { join } from "node:path"
 import { writeAt } from "../../../conformance/zookeeper/write.ts"
-import { ZooKeeperEnsemble } from "../../../src/real-servers/zookeeper-ensemble.ts"
-import { zookeeperName } from "../../../src/real-servers/zookeeper-server.ts"
+import { ZooKeeperEnsemble } from "../../../tools/real-servers/zookeeper-ensemble.ts"
+import { zookeeperName } from "../../../tools/real-servers/zookeeper-server.ts"
 import { formatNumber } from "../../../src/support/text.ts"
 import { markdown, median } from "../table.ts"
 import { writeCostTable } from "./write-cost.ts"
@@ -44,7 +44,7 @@ async function firstWriteTable(dist: string, rounds: number): Promise<readonly s
     "ZooKeeper 3.9.4": realStart,
     "`quorate serve --zookeeper 3`": () =>
       servedStart(join(dist, "src/cli/bin.js"), "serve", "--zookeeper=3", "--port=0"),
-    "`startEnsemble()`": () => servedStart("-e", script, join(dist, "src/serve/index.js")),
+    "`startEnsemble()`": () => servedStart("-e", script, join(dist, "tools/serve/index.js")),
   }).map(([name, start]) => ({ name, start, times: [] as number[] }))
   for (let round = 0; round < rounds; round += 1)
     for (const { start, times } of rows) times.push(Math.round(await start()))

@@ -6,10 +6,10 @@ import { installProgram } from "../../../conformance/clients/install.ts"
 import { libraries } from "../../../conformance/clients/libraries.ts"
 import { startHealthyKafka } from "../../../conformance/live/healthy-kafka.ts"
 import { startOtherBroker } from "../../../conformance/servers/other-brokers.ts"
-import { ensureJars } from "../../../src/real-servers/jars.ts"
+import { ensureJars } from "../../../tools/real-servers/jars.ts"
 import { formatNumber } from "../../../src/support/text.ts"
-import { writeRequest } from "../../../src/wire/kafka/messages.ts"
-import { writeBatch } from "../../../src/wire/kafka/records.ts"
+import { writeRequest } from "../../../tools/wire/kafka/messages.ts"
+import { writeBatch } from "../../../tools/wire/kafka/records.ts"
 
 const serversIn = (url: string): string => url.trim().replace("kafka://", "")
 
@@ -40,7 +40,7 @@ function ourStarts(dist: string): readonly [first: number, further: number] {
   })
   const hex = request.length.toString(16).padStart(8, "0") + request.toString("hex")
   return JSON.parse(
-    `${execFileSync(process.execPath, [join(import.meta.dirname, "starts.js"), join(dist, "src/serve/index.js"), hex])}`,
+    `${execFileSync(process.execPath, [join(import.meta.dirname, "starts.js"), join(dist, "tools/serve/index.js"), hex])}`,
   )
 }
 
@@ -50,7 +50,7 @@ function rate(url: string, size: number, batches: number, topic = "orders"): num
 }
 
 function wear(dist: string): readonly (readonly [number, number])[] {
-  const args = [join(import.meta.dirname, "wear.ts"), join(dist, "src/serve/index.js"), "1000000"]
+  const args = [join(import.meta.dirname, "wear.ts"), join(dist, "tools/serve/index.js"), "1000000"]
   return JSON.parse(`${execFileSync(process.execPath, ["--expose-gc", "--import=tsx", ...args])}`)
 }
 

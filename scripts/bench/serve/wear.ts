@@ -1,16 +1,16 @@
 // Prints pairs of a late and an early figure of one cluster: `node --expose-gc --import tsx wear.ts LIBRARY COMMITS`.
 import { connect } from "node:net"
-import type { ServedCluster } from "../../../src/serve/index.ts"
+import type { ServedCluster } from "../../../tools/serve/index.ts"
 import {
   type Api,
   type KafkaRequests,
   type KafkaResponses,
   readResponse,
   writeRequest,
-} from "../../../src/wire/kafka/messages.ts"
-import { frameMessage, readMessages } from "../../../src/wire/message-socket.ts"
+} from "../../../tools/wire/kafka/messages.ts"
+import { frameMessage, readMessages } from "../../../tools/wire/message-socket.ts"
 
-const { startCluster }: typeof import("../../../src/serve/index.ts") = await import(`${process.argv[2]}`)
+const { startCluster }: typeof import("../../../tools/serve/index.ts") = await import(`${process.argv[2]}`)
 
 /** Returns a function that sends a request some times at once, and gives the last response. */
 function clientOf({ brokers }: ServedCluster, broker: number) {

@@ -1,9 +1,9 @@
 import { spawn } from "node:child_process"
 import { once } from "node:events"
 import { join } from "node:path"
-import { newSessionCredentials, ZooKeeperConnection } from "../../../src/wire/zookeeper/connection.ts"
-import type { WriteOperation, ZooKeeperWireOperation } from "../../../src/wire/zookeeper/operations.ts"
-import { requests } from "../../../src/wire/zookeeper/requests.ts"
+import { newSessionCredentials, ZooKeeperConnection } from "../../../tools/wire/zookeeper/connection.ts"
+import type { WriteOperation, ZooKeeperWireOperation } from "../../../tools/wire/zookeeper/operations.ts"
+import { requests } from "../../../tools/wire/zookeeper/requests.ts"
 import { markdown, median } from "../table.ts"
 
 /** The writes that are sent together. A tree is filled to this many znodes below its size, so creates stay within the limit. */
@@ -37,7 +37,7 @@ const create = (path: string, mode = {}): WriteOperation => ({ f: "create", path
 const remove = (path: string): WriteOperation => ({ f: "delete", path })
 
 async function startFilled(dist: string, size: number, toPath: (number: number) => string): Promise<FilledEnsemble> {
-  const server = spawn(process.execPath, ["-e", serverScript, join(dist, "src/serve/index.js")], {
+  const server = spawn(process.execPath, ["-e", serverScript, join(dist, "tools/serve/index.js")], {
     stdio: ["ignore", "ignore", "inherit", "ipc"],
   })
   const [port] = await once(server, "message")

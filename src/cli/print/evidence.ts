@@ -1,6 +1,6 @@
 // Says how far the rules of a profile can be trusted. The evidence is recordings of real servers (`tapes`), the commit
 // history of the release, or only its known bugs.
-import { listStoredRecordings } from "../../commands/real-replay/recording/stored.ts"
+import { listStoredRecordings } from "../../formats/spec/stored-recordings.ts"
 import { profileIn } from "../../formats/spec/configuration.ts"
 import { listUnmodelledBugs } from "../../formats/spec/left-out.ts"
 import type { System } from "../../formats/spec/system.ts"

@@ -1,6 +1,6 @@
 import { join } from "node:path"
-import { liveSystems, parseRuleName, selectRules } from "../../commands/test/catalog.ts"
-import { formatRuleKind, titles } from "../../commands/test/messages/sentences.ts"
+import { liveSystems, parseRuleName, selectRules } from "../../../tools/test/catalog.ts"
+import { formatRuleKind, titles } from "../../../tools/test/messages/sentences.ts"
 import { propertiesNamed } from "../../engine/index.ts"
 import { findEntry, readBugs } from "../../formats/spec/bugs.ts"
 import { allGlossaryEntries } from "../../formats/spec/glossary.ts"

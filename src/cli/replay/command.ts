@@ -42,7 +42,7 @@ import {
 import { replayHelp } from "./help.ts"
 import { type DescribedReplay, replayToJson } from "./json.ts"
 import { describeKnownBug, findKnownBugs } from "./known-bugs.ts"
-import { chooseRealSubject } from "./real-subject.ts"
+import { chooseRealSubject } from "../../../tools/real/cli/real-subject.ts"
 import { saveShrunk, shrinkOptions } from "./shrink.ts"
 import { formatVerdictLines, indentSentences } from "./verdict-lines.ts"
 
@@ -85,7 +85,7 @@ export function replay(args: readonly string[], context: CommandContext): ExitCo
       return [...violations, ...tolerated][0]?.cause ?? { kind: "within-guarantee" }
     }
     const options = { release: values.release, isJson: values.json === true, junit: values.junit, findCause, obstacle }
-    return import("./real.ts").then(({ replayReal }) => replayReal(trace, options, io))
+    return import("../../../tools/real/cli/real.ts").then(({ replayReal }) => replayReal(trace, options, io))
   }
   if (values.release !== undefined) throw new QuorateError("USAGE", "--release: expected --real with it, found none")
   return withModule(parseModuleOption(values.module), context, (extension) =>

@@ -3,14 +3,14 @@ import { systems } from "../../../properties/systems.ts"
 import { recommended } from "../../../test/helpers/incidents.ts"
 import { fileIn, quorate, quorateLive, toyDemonstration, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { expectTranscript } from "../../../test/helpers/transcript.ts"
-import { createPlan } from "../../commands/real-replay/reproduce/planner.ts"
+import { createPlan } from "../../../tools/real/reproduce/planner.ts"
 import { replay as replaySteps } from "../../engine/index.ts"
 import { vocabularies } from "../../incidents/events/vocabularies.ts"
 import { loadIncident } from "../../incidents/load.ts"
-import { clusterUsages, ensembleUsages } from "../../serve/faults/usages.ts"
+import { clusterUsages, ensembleUsages } from "../../../tools/serve/faults/usages.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { readDocument } from "../../support/yaml/document.ts"
-import { chooseRealSubject } from "./real-subject.ts"
+import { chooseRealSubject } from "../../../tools/real/cli/real-subject.ts"
 
 const root = toyRoot()
 const save = (file: object) => fileIn(root, "incident.yaml", JSON.stringify(recommended(file), null, 1))

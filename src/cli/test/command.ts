@@ -38,8 +38,8 @@ function rethrowEscaped(error: unknown): never {
 
 /** Other commands do not load the wire layer, so it is imported only here. */
 async function start(url: string | undefined, values: TestArguments, io: Io): Promise<number> {
-  if (values.rules === true) return (await import("./rules.ts")).listRules(url, values, io)
+  if (values.rules === true) return (await import("../../../tools/test/cli/rules.ts")).listRules(url, values, io)
   if (url === undefined)
     throw new QuorateError("USAGE", "test: expected a URL such as kafka://localhost:9092, found none")
-  return (await import("./run.ts")).runTest(url, values, io)
+  return (await import("../../../tools/test/cli/run.ts")).runTest(url, values, io)
 }

@@ -6,7 +6,7 @@ import { bundledCommand } from "../../../scripts/bundled-command.ts"
 import { startFakeZooKeeper } from "../../../test/helpers/fake-zookeeper/index.ts"
 import { exitCodeOf } from "../../../test/helpers/processes.ts"
 import { until } from "../../../test/helpers/time.ts"
-import { hasProcessTable, listNewerProcesses } from "../../wire/descendants.ts"
+import { hasProcessTable, listNewerProcesses } from "../../support/processes/descendants.ts"
 
 test.each([
   ["SIGINT", 130],

@@ -1,4 +1,4 @@
-import { learnBaseline } from "../../../src/commands/chaos/judge/baseline.ts"
+import { learnBaseline } from "../../../tools/chaos/judge/baseline.ts"
 import {
   isTopic,
   type KafkaEventData,
@@ -6,14 +6,14 @@ import {
   noEvents,
   type RunEndReason,
   sinks,
-} from "../../../src/commands/chaos/judge/events.ts"
-import { findIdCandidates } from "../../../src/commands/chaos/judge/fields.ts"
-import { computeRunState, type KafkaRunState, learnProfile } from "../../../src/commands/chaos/judge/run-state.ts"
-import { hasInputSource, type RunSpecification } from "../../../src/commands/chaos/judge/specification.ts"
-import { decideVerdict } from "../../../src/commands/chaos/judge/verdict.ts"
-import { createSetup } from "../../../src/commands/chaos/options/setup.ts"
-import type { ChaosOptions } from "../../../src/commands/chaos/options/types.ts"
-import type { FaultKind } from "../../../src/commands/chaos/types.ts"
+} from "../../../tools/chaos/judge/events.ts"
+import { findIdCandidates } from "../../../tools/chaos/judge/fields.ts"
+import { computeRunState, type KafkaRunState, learnProfile } from "../../../tools/chaos/judge/run-state.ts"
+import { hasInputSource, type RunSpecification } from "../../../tools/chaos/judge/specification.ts"
+import { decideVerdict } from "../../../tools/chaos/judge/verdict.ts"
+import { createSetup } from "../../../tools/chaos/options/setup.ts"
+import type { ChaosOptions } from "../../../tools/chaos/options/types.ts"
+import type { FaultKind } from "../../../tools/chaos/types.ts"
 
 /* Event lists for the judge of `chaos`. Each topic has one partition. */
 

@@ -1,4 +1,4 @@
-import { type LockEventData, type LockEvents, noLockEvents } from "../../../src/commands/chaos/locks/judge/events.ts"
+import { type LockEventData, type LockEvents, noLockEvents } from "../../../tools/chaos/locks/judge/events.ts"
 
 export type Line = {
   [Kind in keyof LockEventData]: readonly [at: number, Kind, LockEventData[Kind]]

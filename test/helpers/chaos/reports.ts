@@ -1,4 +1,4 @@
-import type { ChaosReport, ShrunkFailure } from "../../../src/commands/chaos/types.ts"
+import type { ChaosReport, ShrunkFailure } from "../../../tools/chaos/types.ts"
 import { decide } from "../../../src/report/decide.ts"
 
 /** The report of a check with these failures and doubts. */

@@ -1,5 +1,5 @@
-import { JuteReader, JuteWriter } from "../../../src/wire/zookeeper/jute.ts"
-import { opcodes } from "../../../src/wire/zookeeper/operations.ts"
+import { JuteReader, JuteWriter } from "../../../tools/wire/zookeeper/jute.ts"
+import { opcodes } from "../../../tools/wire/zookeeper/operations.ts"
 import type { HasBug } from "./flaws.ts"
 import { parentOf, type Tree } from "./tree.ts"
 import type { Watcher } from "./watcher.ts"

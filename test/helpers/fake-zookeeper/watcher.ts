@@ -1,4 +1,4 @@
-import { type JuteReader, JuteWriter } from "../../../src/wire/zookeeper/jute.ts"
+import { type JuteReader, JuteWriter } from "../../../tools/wire/zookeeper/jute.ts"
 import type { HasBug } from "./flaws.ts"
 import { events, type Tree } from "./tree.ts"
 

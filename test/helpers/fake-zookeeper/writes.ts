@@ -1,5 +1,5 @@
-import { type JuteReader, JuteWriter } from "../../../src/wire/zookeeper/jute.ts"
-import { opcodes } from "../../../src/wire/zookeeper/operations.ts"
+import { type JuteReader, JuteWriter } from "../../../tools/wire/zookeeper/jute.ts"
+import { opcodes } from "../../../tools/wire/zookeeper/operations.ts"
 import type { HasBug } from "./flaws.ts"
 import { codes, parentOf, Refusal, type Tree } from "./tree.ts"
 

@@ -1,18 +1,18 @@
-import { toServerPath, toWireOperation } from "../../../src/commands/test/zookeeper/translate.ts"
-import { newRandom } from "../../../src/commands/vectors/vector.ts"
-import { generateCalls } from "../../../src/oracle/strict/core/cases.ts"
-import type { ExchangeSteps } from "../../../src/oracle/strict/core/exchange.ts"
-import type { StrictCommand } from "../../../src/oracle/strict/core/feature.ts"
-import type { ExchangeFields } from "../../../src/oracle/strict/core/pattern.ts"
-import { type SimulatedExchange, simulate } from "../../../src/oracle/strict/core/simulate.ts"
-import { zooKeeperModel } from "../../../src/oracle/strict/zookeeper/index.ts"
+import { toServerPath, toWireOperation } from "../../../tools/test/zookeeper/translate.ts"
+import { newRandom } from "../../../tools/vectors/vector.ts"
+import { generateCalls } from "../../../tools/strict/core/cases.ts"
+import type { ExchangeSteps } from "../../../tools/strict/core/exchange.ts"
+import type { StrictCommand } from "../../../tools/strict/core/feature.ts"
+import type { ExchangeFields } from "../../../tools/strict/core/pattern.ts"
+import { type SimulatedExchange, simulate } from "../../../tools/strict/core/simulate.ts"
+import { zooKeeperModel } from "../../../tools/strict/zookeeper/index.ts"
 import type {
   StrictTreeOperation,
   StrictTreeResponse,
   StrictWritePart,
   StrictZooKeeperOperations,
-} from "../../../src/oracle/strict/zookeeper/operations.ts"
-import type { StrictZooKeeperState } from "../../../src/oracle/strict/zookeeper/state.ts"
+} from "../../../tools/strict/zookeeper/operations.ts"
+import type { StrictZooKeeperState } from "../../../tools/strict/zookeeper/state.ts"
 
 const root = "/r"
 const offer = { servers: 3, create2: true, getChildren2: true, setWatches: true, addWatch: true }

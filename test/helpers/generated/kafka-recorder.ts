@@ -1,17 +1,17 @@
-import type { StrictResponse } from "../../../src/oracle/strict/core/exchange.ts"
-import type { ExchangeFields } from "../../../src/oracle/strict/core/pattern.ts"
-import type { SimulatedExchange } from "../../../src/oracle/strict/core/simulate.ts"
-import type { StrictKafkaOperations } from "../../../src/oracle/strict/kafka/operations/index.ts"
+import type { StrictResponse } from "../../../tools/strict/core/exchange.ts"
+import type { ExchangeFields } from "../../../tools/strict/core/pattern.ts"
+import type { SimulatedExchange } from "../../../tools/strict/core/simulate.ts"
+import type { StrictKafkaOperations } from "../../../tools/strict/kafka/operations/index.ts"
 import type {
   OffsetValuePairs,
   StrictBatch,
   StrictFetchRequest,
   StrictProduceRequest,
-} from "../../../src/oracle/strict/kafka/operations/logs.ts"
+} from "../../../tools/strict/kafka/operations/logs.ts"
 import type {
   StrictProducerIdentity,
   StrictProducerInstance,
-} from "../../../src/oracle/strict/kafka/operations/producers.ts"
+} from "../../../tools/strict/kafka/operations/producers.ts"
 
 type Translations = {
   readonly [f in keyof StrictKafkaOperations]?: (

@@ -1,4 +1,4 @@
-import { newRandom } from "../../../src/commands/vectors/vector.ts"
+import { newRandom } from "../../../tools/vectors/vector.ts"
 
 export interface RegisterRun {
   readonly operations: number

@@ -1,5 +1,5 @@
-import { newRandom } from "../../../src/commands/vectors/vector.ts"
-import { drawRequest } from "../../../src/commands/vectors/zookeeper-requests.ts"
+import { newRandom } from "../../../tools/vectors/vector.ts"
+import { drawRequest } from "../../../tools/vectors/zookeeper-requests.ts"
 import type { ZkResult } from "../../../src/model/zookeeper/data/operations.ts"
 import { buildTree } from "../../../src/model/zookeeper/data/tree.ts"
 import { eventsOf, type ZooKeeperLogEntry } from "./zookeeper-log.ts"

@@ -1,4 +1,4 @@
-import { newRandom } from "../../../src/commands/vectors/vector.ts"
+import { newRandom } from "../../../tools/vectors/vector.ts"
 import { buildTree } from "../../../src/model/zookeeper/data/tree.ts"
 import { isFiredBy, type Watch, type ZooKeeperEvent } from "./zookeeper-history.ts"
 import { ended, opened, sessionId, statOf, written, type ZooKeeperLogEntry } from "./zookeeper-log.ts"

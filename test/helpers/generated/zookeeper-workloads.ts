@@ -1,4 +1,4 @@
-import type { SeededRandom } from "../../../src/commands/vectors/vector.ts"
+import type { SeededRandom } from "../../../tools/vectors/vector.ts"
 import { parentOf } from "../../../src/model/zookeeper/data/tree.ts"
 import type { ZooKeeperEvent } from "./zookeeper-history.ts"
 

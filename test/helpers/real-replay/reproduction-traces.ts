@@ -1,6 +1,6 @@
 import { systems } from "../../../properties/systems.ts"
-import { isObstacle, type ReproductionPlan } from "../../../src/commands/real-replay/reproduce/plan.ts"
-import { createPlan } from "../../../src/commands/real-replay/reproduce/planner.ts"
+import { isObstacle, type ReproductionPlan } from "../../../tools/real/reproduce/plan.ts"
+import { createPlan } from "../../../tools/real/reproduce/planner.ts"
 import { readTrace, type Trace } from "../../../src/formats/trace/read.ts"
 import { noKraftBudgets } from "../../../src/model/kraft/index.ts"
 import { fileIn, toyRoot } from "../toy-io.ts"

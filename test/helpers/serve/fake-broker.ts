@@ -1,11 +1,11 @@
 import type { Socket } from "node:net"
 import { onTestFinished } from "vitest"
-import type { Address } from "../../../src/wire/dial.ts"
-import type { MessageStruct } from "../../../src/wire/kafka/codec.ts"
-import { type Api, apis, type KafkaRequests, type KafkaResponses } from "../../../src/wire/kafka/messages.ts"
-import { type ReceivedRequest, readRequest, writeResponse } from "../../../src/wire/kafka/server-side.ts"
-import { listen } from "../../../src/wire/listen.ts"
-import { readMessages } from "../../../src/wire/message-socket.ts"
+import type { Address } from "../../../tools/wire/dial.ts"
+import type { MessageStruct } from "../../../tools/wire/kafka/codec.ts"
+import { type Api, apis, type KafkaRequests, type KafkaResponses } from "../../../tools/wire/kafka/messages.ts"
+import { type ReceivedRequest, readRequest, writeResponse } from "../../../tools/wire/kafka/server-side.ts"
+import { listen } from "../../../tools/wire/listen.ts"
+import { readMessages } from "../../../tools/wire/message-socket.ts"
 
 export interface Call<A extends Api = Api> extends Omit<ReceivedRequest, "request"> {
   readonly request: Required<KafkaRequests[A]>

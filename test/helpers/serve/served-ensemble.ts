@@ -1,12 +1,12 @@
 import { onTestFinished } from "vitest"
-import { type EnsembleOptions, startEnsemble } from "../../../src/serve/index.ts"
+import { type EnsembleOptions, startEnsemble } from "../../../tools/serve/index.ts"
 import {
   newSessionCredentials,
   type SessionCredentials,
   ZooKeeperConnection,
-} from "../../../src/wire/zookeeper/connection.ts"
-import type { ZooKeeperWireOperation } from "../../../src/wire/zookeeper/operations.ts"
-import { requests } from "../../../src/wire/zookeeper/requests.ts"
+} from "../../../tools/wire/zookeeper/connection.ts"
+import type { ZooKeeperWireOperation } from "../../../tools/wire/zookeeper/operations.ts"
+import { requests } from "../../../tools/wire/zookeeper/requests.ts"
 
 /** An ensemble that ends with its test, and clients that repeat nothing. */
 export async function servedEnsemble(options: EnsembleOptions = {}) {

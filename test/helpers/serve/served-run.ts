@@ -1,5 +1,5 @@
 import fc from "fast-check"
-import { ServedDriver } from "../../../src/driver/served/served-driver.ts"
+import { ServedDriver } from "../../../tools/serve/driver/served-driver.ts"
 import { brokerProcess, topicOf } from "../../../src/model/broker/names.ts"
 import { textCodec } from "../../../src/model/groups/codec.ts"
 import { withReplicas } from "../../../src/model/kraft/controller/reassign.ts"
@@ -8,7 +8,7 @@ import { withAssignedTopic, withoutTopic } from "../../../src/model/kraft/contro
 import { controllerProcess } from "../../../src/model/kraft/names.ts"
 import { controllerName } from "../../../src/model/kraft/quorum/voters.ts"
 import { splitLink } from "../../../src/model/network/state.ts"
-import { createServedModel, type ServedModel, type ServedRules } from "../../../src/model/served/cluster.ts"
+import { createServedModel, type ServedModel, type ServedRules } from "../../../tools/serve/model/cluster.ts"
 import { offsetsLog, transactionLog } from "../../../src/model/transactions/entries.ts"
 
 /** A driver of three brokers, with a way to its private state, and with what it has acknowledged. */

@@ -1,19 +1,19 @@
 import { once } from "node:events"
 import { connect } from "node:net"
 import { onTestFinished } from "vitest"
-import { startServer } from "../../../src/serve/start.ts"
-import type { ClusterOptions } from "../../../src/serve/types.ts"
-import { errorName } from "../../../src/wire/kafka/errors.ts"
+import { startServer } from "../../../tools/serve/start.ts"
+import type { ClusterOptions } from "../../../tools/serve/types.ts"
+import { errorName } from "../../../tools/wire/kafka/errors.ts"
 import {
   type Api,
   type KafkaRequests,
   namedVersions,
   readResponse,
   writeRequest,
-} from "../../../src/wire/kafka/messages.ts"
-import { type ProducerSequence, writeBatch } from "../../../src/wire/kafka/records.ts"
-import { frameMessage, readMessages } from "../../../src/wire/message-socket.ts"
-import { parseUrl } from "../../../src/wire/url.ts"
+} from "../../../tools/wire/kafka/messages.ts"
+import { type ProducerSequence, writeBatch } from "../../../tools/wire/kafka/records.ts"
+import { frameMessage, readMessages } from "../../../tools/wire/message-socket.ts"
+import { parseUrl } from "../../../tools/wire/url.ts"
 
 /** A served cluster that ends with its test, and single requests to it. Broker 1 leads `orders-0`, 2 has the groups, and 3 the transactions. */
 export async function served(

@@ -1,5 +1,5 @@
 import fc from "fast-check"
-import { oneOf } from "../../../../src/oracle/strict/core/feature.ts"
+import { oneOf } from "../../../../tools/strict/core/feature.ts"
 import { step } from "../../subject.ts"
 import { createLogs } from "../logs.ts"
 import { type GroupRun, groupIdOf } from "./clients.ts"

@@ -1,7 +1,7 @@
 import fc from "fast-check"
-import { oneOf } from "../../../../src/oracle/strict/core/feature.ts"
-import { errorCode } from "../../../../src/wire/kafka/errors.ts"
-import type { KafkaRequests } from "../../../../src/wire/kafka/messages.ts"
+import { oneOf } from "../../../../tools/strict/core/feature.ts"
+import { errorCode } from "../../../../tools/wire/kafka/errors.ts"
+import type { KafkaRequests } from "../../../../tools/wire/kafka/messages.ts"
 import { ask } from "../../kafka.ts"
 import { mostly, step } from "../../subject.ts"
 import {

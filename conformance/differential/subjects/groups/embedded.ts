@@ -1,6 +1,6 @@
-import { ByteWriter } from "../../../../src/wire/bytes.ts"
-import { type MessageStruct, writeStruct } from "../../../../src/wire/kafka/codec.ts"
-import { array, bytes, int32, string, structs, type WireFields } from "../../../../src/wire/kafka/fields.ts"
+import { ByteWriter } from "../../../../tools/wire/bytes.ts"
+import { type MessageStruct, writeStruct } from "../../../../tools/wire/kafka/codec.ts"
+import { array, bytes, int32, string, structs, type WireFields } from "../../../../tools/wire/kafka/fields.ts"
 
 // The bytes that classic consumers embed in JoinGroup and SyncGroup. They do not come from the server's codec, which is under test.
 

@@ -1,6 +1,6 @@
 import fc from "fast-check"
-import { oneOf } from "../../../../src/oracle/strict/core/feature.ts"
-import type { KafkaRequests } from "../../../../src/wire/kafka/messages.ts"
+import { oneOf } from "../../../../tools/strict/core/feature.ts"
+import type { KafkaRequests } from "../../../../tools/wire/kafka/messages.ts"
 import { mostly, step } from "../../subject.ts"
 import { partitionsChoice, topicFields } from "../logs.ts"
 import { clientAt, type GroupRun, groupChoice, groupIdOf, senderChoices, senderOf } from "./clients.ts"

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { type RegisterLine, registerHistory } from "../../../../test/helpers/generated/register-history.ts"
-import { newRandom } from "../../../commands/vectors/vector.ts"
+import { newRandom } from "../../../../tools/vectors/vector.ts"
 import { upTo } from "../../../model/up-to.ts"
 import { follow } from "../follow/index.ts"
 import { judgeHistory } from "../judge-history.ts"

@@ -1,4 +1,4 @@
-import { newRandom } from "../../../../src/commands/vectors/vector.ts"
+import { newRandom } from "../../../../tools/vectors/vector.ts"
 
 /** Choices that depend on the seed alone. */
 export function newChance(seed: number) {

@@ -1,3 +1,0 @@
-import { testRecordings } from "../../../../test/helpers/real-replay/stored-recordings.ts"
-
-testRecordings("rest")

@@ -1,0 +1,3 @@
+import { testRecordings } from "../../../test/helpers/real-replay/stored-recordings.ts"
+
+testRecordings("rest")

@@ -1,0 +1,67 @@
+// Turns a timeline of `survive` into a trace or an incident, which `replay` can show or run on real servers.
+
+import { findBuiltInSystem } from "../../src/driver/release.ts"
+import { takeEnabledSteps } from "../../src/engine/walk.ts"
+import { propertiesByName } from "../../src/formats/spec/system.ts"
+import { chooseBaseline } from "../../src/formats/trace/baseline.ts"
+import { judgeTrace } from "../../src/formats/trace/judge.ts"
+import type { TraceData } from "../../src/formats/trace/trace.ts"
+import type { RetracedRun, SurvivalEvent } from "../../src/commands/survive/runs/timeline-event.ts"
+
+/**
+ * What the model calls each ending of a timeline. The first property or allowed outcome that the steps show names the
+ * trace.
+ */
+const endings = {
+  records: [
+    "acknowledged-records-survive",
+    "a-lost-disk-costs-an-acknowledged-record",
+    "a-record-with-acks-1-is-lost",
+    "acknowledged-writes-survive",
+  ],
+  writes: ["writes-go-on"],
+} as const
+
+export type TimelineEnding = keyof typeof endings
+
+/**
+ * A timeline as a trace. Undefined if its ending comes from outside the model of one partition, as lost metadata does.
+ */
+export function timelineToTrace(timeline: readonly SurvivalEvent[], ending: TimelineEnding): TraceData | undefined {
+  const run = timeline.at(-1)?.retrace()
+  if (run === undefined) return undefined
+  const system = findBuiltInSystem(run.system)
+  const config = run.config as TraceData["config"]
+  const model = system.model(config)
+  const properties = propertiesByName(system, config)
+  // A record may prove lost only when its partition has a leader again.
+  const all = ending === "records" ? [...run.steps, ...run.healing] : run.steps
+  const steps = takeEnabledSteps(model, all).map(({ action, choice }) => ({ action, choice })) as TraceData["steps"]
+  const shared = { model: system.name, baseline: chooseBaseline(system.name, config), config, steps }
+  for (const property of endings[ending].flatMap((name) => properties.filter((one) => one.name === name))) {
+    const data = { ...shared, property: property.name, says: summarize(timeline, run) }
+    const judgement = judgeTrace({ data, system, config, model, property, file: "", notes: [], overrides: [] })
+    if ("step" in judgement) return { ...data, steps: steps.slice(0, Math.max(judgement.step, run.steps.length)) }
+  }
+  return undefined
+}
+
+function summarize(timeline: readonly SurvivalEvent[], { ids, system }: RetracedRun): string {
+  const events = timeline.map(({ event }) => event).join("; ")
+  const isRenamed = ids.some((id, index) => id !== index + 1)
+  return `A timeline from quorate survive: ${events}${isRenamed ? `. In this trace, ${system === "zookeeper" ? "servers" : "brokers"} ${ids.join(", ")} are renumbered from 1` : ""}`
+}
+
+/** A timeline as the content of an incident file. Undefined if it has no event. */
+export function timelineToIncident(timeline: readonly SurvivalEvent[], ending: TimelineEnding, title: string) {
+  const incident = timeline.at(-1)?.toIncident()
+  if (incident === undefined) return undefined
+  const { model, config, events, recovery, ids } = incident
+  const isRenamed = ids.some((id, index) => id !== index + 1)
+  const about = `${title}${isRenamed ? `. The servers ${ids.join(", ")} are numbered from 1 here` : ""}`
+  return { model, about, config, events: ending === "records" ? [...events, ...recovery] : events }
+}
+
+/** The command that shows the ending of a timeline's incident. `replay` runs one timing, and `check` tries many. */
+export const chooseCommand = (timeline: readonly SurvivalEvent[], ending: TimelineEnding): "check" | "replay" =>
+  ending === "records" && timeline.at(-1)?.toIncident().isRace ? "check" : "replay"

@@ -19,6 +19,10 @@ await runSubcommand(
     wrong: ["Wrong rule choices that `check` finds", () => import("./bench/blind/wrong.ts")],
     chaos: ["Bugs of applications and clients that `chaos` finds", () => import("./bench/chaos.ts")],
     locks: ["Bugs of ZooKeeper locks that `chaos` finds", () => import("./bench/locks.ts")],
+    "raft-mutants": [
+      "Mutants of real Raft libraries that a check finds",
+      () => import("./bench/raft-mutants/raft-mutants.ts"),
+    ],
     "kafka-raft": ["Steps a second of the adapter for Kafka's Raft", () => import("./bench/kafka-raft.ts")],
   },
   "speed",

@@ -71,7 +71,7 @@ export default defineConfig({
     coverage: {
       provider: "custom",
       customProviderModule: "test/setup/coverage.ts",
-      include: [".compiled/src/**/*.js"],
+      include: [".compiled/{src,tools}/**/*.js"],
       // This is compiled to WebAssembly.
       exclude: ["**/kernel/assembly/**"],
       reporter: ["text-summary", "html", "json"],

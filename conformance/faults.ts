@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises"
+import type { ServerProcesses } from "../tools/real-servers/server-processes.ts"
+import { waitFor } from "../tools/real-servers/waiting.ts"
 import { WorkloadRunner } from "../tools/test/concurrent/phase.ts"
 import type { ConcurrentWorkload, WorkloadContext } from "../tools/test/concurrent/workload.ts"
 import type { FaultRound } from "../tools/test/options.ts"
-import type { ServerProcesses } from "../tools/real-servers/server-processes.ts"
-import { waitFor } from "../tools/real-servers/waiting.ts"
 import type { HistoryRecorder } from "../tools/wire/recorder/history.ts"
 
 /** `kill` ends a server at once, `stop` is a controlled shutdown, and `pause` suspends its process. */

@@ -1,16 +1,13 @@
 // Builds the library as one script, `library.cjs`. `src/library/load-bundle.ts` runs it for ES modules, and `write-commonjs.js` writes
 // the entries for CommonJS. The script exports a function, so that each of them can pass its own `require`.
-import { readFileSync } from "node:fs"
-import { dirname, join, relative } from "node:path"
-import { build } from "esbuild"
 
-/** The entries of the package by name. Each is built to the path of its source. */
-const entries = { index: "src/index", serve: "tools/serve/index" }
+import { readFileSync } from "node:fs"
+import { join } from "node:path"
+import { build } from "esbuild"
+import { libraryEntries } from "./entries.js"
 
 /** The script includes these, because Node is slow to load their many files, or they have no CommonJS build. */
 const includedPackages = ["@exodus/bytes", "cross-spawn", "pako", "properties-file", "unbash", "yaml", "zod"]
-
-export const libraryEntryPoints = [...Object.values(entries).map((path) => `${path}.ts`), "src/library/load-bundle.ts"]
 
 /** This module loads `yaml` in a way that esbuild cannot follow, so the library would load a second copy of it. */
 const includeYaml = {
@@ -38,7 +35,9 @@ export function listExternal(root, included) {
 export async function buildLibraryScript({ outdir, ...options }) {
   const read = (path) => readFileSync(join(options.absWorkingDir, path), "utf8")
   const licences = includedPackages.map((name) => `/* Includes ${name}:\n\n${read(`node_modules/${name}/LICENSE`)}*/`)
-  const loaders = Object.entries(entries).map(([name, path]) => `exports.${name} = () => require("./${path}.ts")`)
+  const loaders = Object.entries(libraryEntries).map(
+    ([name, path]) => `exports.${name} = () => require("./${path}.ts")`,
+  )
   const { outputFiles } = await build({
     ...options,
     stdin: { contents: loaders.join("\n"), resolveDir: options.absWorkingDir },
@@ -55,15 +54,14 @@ export async function buildLibraryScript({ outdir, ...options }) {
   return { path, text: escapeToAscii(text) }
 }
 
-/** The ES modules that export the script's entries. They replace those that esbuild has built, and take their names from `metafile`. */
+/** The ES modules that export the script's entries. They take their names from the `metafile` of a build of the same sources. */
 export function createEntryModules(outdir, metafile) {
-  return Object.entries(entries).map(([name, path]) => {
+  return Object.entries(libraryEntries).map(([name, path]) => {
     const { exports } = Object.values(metafile.outputs).find(({ entryPoint }) => entryPoint === `${path}.ts`)
-    const root = relative(dirname(path), ".").replaceAll("\\", "/")
     const text = [
-      `import { loadEntry } from "${root}/src/library/load-bundle.js"`,
-      `export const {\n  ${exports.join(",\n  ")},\n} = loadEntry("${name}", new URL("${root}/library.cjs", import.meta.url))\n`,
+      'import { loadEntry } from "./src/library/load-bundle.js"',
+      `export const {\n  ${exports.join(",\n  ")},\n} = loadEntry("${name}", new URL("./library.cjs", import.meta.url))\n`,
     ].join("\n")
-    return { path: join(outdir, `${path}.js`), text }
+    return { path: join(outdir, `${name}.js`), text }
   })
 }

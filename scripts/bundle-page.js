@@ -1,7 +1,7 @@
-// Builds the page of `--html`, with the models and the engine that run in it, to `dist/page`. The command renders a page with
-// `render.cjs`, and embeds `browser.js` in it.
-import { readFileSync } from "node:fs"
-import { join } from "node:path"
+// Builds the pages of `--html` to `dist/page`: `node scripts/bundle-page.js [TOOL…]`. The command renders a page with `render.cjs`, and
+// embeds `browser.js` in it. The script of the core's pages has the models and the engine. Each tool's page has a folder of its own.
+import { existsSync, globSync, readFileSync } from "node:fs"
+import { basename, dirname, join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { build } from "esbuild"
 import { writeOutput } from "./write-output.js"
@@ -39,24 +39,33 @@ const withoutFiles = {
   },
 }
 
-const builds = await Promise.all([
-  build({
+/** Builds the pages of a tool, or for "" those of the core. */
+function buildPage(tool) {
+  const source = tool === "" ? "src/page" : `tools/${tool}/page`
+  const packages = tool === "" ? "preact, zod, immer and fast-check" : "preact"
+  const buildScript = () =>
+    build({
+      ...options,
+      entryPoints: [`${source}/main.tsx`],
+      outfile: join("dist/page", tool, "browser.js"),
+      minify: true,
+      plugins: [withoutFiles],
+      define: { BUNDLED_BUILD_ID: JSON.stringify(version), "import.meta.url": '""' },
+      banner: { js: `/* quorate ${version} (Apache-2.0), with ${packages} (MIT) */` },
+    })
+  const renderer = build({
     ...options,
-    entryPoints: ["src/page/main.tsx"],
-    outfile: "dist/page/browser.js",
-    minify: true,
-    plugins: [withoutFiles],
-    define: { BUNDLED_BUILD_ID: JSON.stringify(version), "import.meta.url": '""' },
-    banner: { js: `/* quorate ${version} (Apache-2.0), with preact, zod, immer and fast-check (MIT) */` },
-  }),
-  build({
-    ...options,
-    entryPoints: ["src/page/render.tsx"],
-    outfile: "dist/page/render.cjs",
+    entryPoints: [`${source}/render.tsx`],
+    outfile: join("dist/page", tool, "render.cjs"),
     platform: "node",
     external: Object.keys(dependencies),
     loader: { ".css": "text" },
     banner: { js: "/* Includes preact and preact-render-to-string (MIT) */" },
-  }),
-])
+  })
+  return existsSync(join(root, source, "main.tsx")) ? [renderer, buildScript()] : [renderer]
+}
+
+const toolsWithPages = globSync("tools/*/page", { cwd: root }).map((folder) => basename(dirname(folder)))
+const named = process.argv.slice(2)
+const builds = await Promise.all((named.length > 0 ? named : ["", ...toolsWithPages]).flatMap(buildPage))
 for (const { outputFiles } of builds) outputFiles.forEach(writeOutput)

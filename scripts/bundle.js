@@ -6,7 +6,8 @@ import { basename, dirname, join, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 import { build } from "esbuild"
 import { buildIdDefinition } from "./build-id.js"
-import { buildLibraryScript, createEntryModules, libraryEntryPoints, listExternal } from "./bundle-library.js"
+import { buildLibraryScript, createEntryModules, listExternal } from "./bundle-library.js"
+import { commandFolder, libraryEntries } from "./entries.js"
 import { writeOutput } from "./write-output.js"
 
 const root = fileURLToPath(new URL("..", import.meta.url))
@@ -14,7 +15,10 @@ const [folder = "dist", ...more] = process.argv.slice(2)
 const outdir = resolve(root, folder)
 
 /** Entries keep their paths, and the code that they share goes to `chunks`. */
-const entries = [...libraryEntryPoints, "src/cli/worker.ts"]
+const entries = [...Object.values(libraryEntries).map((path) => `${path}.ts`), "src/library/load-bundle.ts", ...more]
+
+/** The executable and its threads are in the same place, with or without the tools. */
+const commandEntry = (name) => ({ in: `${commandFolder}/${name}.ts`, out: `src/cli/${name}` })
 
 /** Every command needs these, and Node would load over a hundred files for them. `library.cjs` ends with their licences. */
 const includedPackages = ["@exodus/bytes", "zod"]
@@ -26,7 +30,10 @@ const foldersInName = 3
 function nameChunk({ inputs, entryPoint = "shared" }) {
   const bytes = new Map()
   for (const [module, { bytesInOutput }] of Object.entries(inputs)) {
-    const folder = dirname(module).replace(/^src\/|^node_modules\/@?/, "").split("/", 2).join("-")
+    const folder = dirname(module)
+      .replace(/^(src|tools)\/|^node_modules\/@?/, "")
+      .split("/", 2)
+      .join("-")
     bytes.set(folder, (bytes.get(folder) ?? 0) + bytesInOutput)
   }
   if (bytes.size === 0) return basename(entryPoint, ".ts")
@@ -69,19 +76,27 @@ try {
   const [shared, bin, library] = await Promise.all([
     build({
       ...options,
-      entryPoints: [...entries, ...more],
+      entryPoints: [...entries, commandEntry("worker")],
       external: listExternal(root, includedPackages),
       chunkNames: "chunks/chunk-[hash]",
       splitting: true,
       metafile: true,
     }),
     // The main thread reads the table of commands, but loads none of them.
-    build({ ...options, entryPoints: ["src/cli/bin.ts"], packages: "external", external: ["*/command.ts", "./reference/*"] }),
+    build({
+      ...options,
+      entryPoints: [commandEntry("bin")],
+      packages: "external",
+      external: ["*/command.ts", "*/explain.ts", "./reference/*"],
+    }),
     buildLibraryScript(options),
   ])
-  const entryModules = createEntryModules(outdir, shared.metafile)
-  const chunks = renameChunks(shared).filter(({ path }) => !entryModules.some((entry) => entry.path === path))
-  const outputFiles = [...chunks, ...bin.outputFiles, library, ...entryModules]
+  const outputFiles = [
+    ...renameChunks(shared),
+    ...bin.outputFiles,
+    library,
+    ...createEntryModules(outdir, shared.metafile),
+  ]
   outputFiles.forEach(writeOutput)
   removeOldCode(outputFiles)
 } catch (error) {

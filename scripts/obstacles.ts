@@ -1,10 +1,10 @@
 import { join } from "node:path"
 import { systems } from "../properties/systems.ts"
-import { isObstacle } from "../tools/real/reproduce/plan.ts"
-import { planOrSubstitute } from "../tools/real/reproduce/substitute.ts"
 import { type Bug, isCurrent, type OutOfScopeBug, readCorpus } from "../src/formats/spec/bugs.ts"
 import { readTrace } from "../src/formats/trace/read.ts"
 import { packageRoot } from "../src/support/package-root.ts"
+import { isObstacle } from "../tools/real/reproduce/plan.ts"
+import { planOrSubstitute } from "../tools/real/reproduce/substitute.ts"
 
 /** The defects that a current release has. */
 export function listCurrentEntries(): readonly (Bug | OutOfScopeBug)[] {

@@ -1,8 +1,10 @@
 // Writes the CommonJS entries and their types to `dist/cjs`, for loaders that cannot require an ES module, such as Jest's. Node itself
 // can, so the condition `module-sync` gives it the ES modules, and a program that uses both `import` and `require` loads one copy.
+
 import { cpSync, readdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
+import { libraryEntries } from "./entries.js"
 
 const dist = fileURLToPath(new URL("../dist", import.meta.url))
 const outdir = join(dist, "cjs")
@@ -17,5 +19,5 @@ writeFileSync(
   join(outdir, "entries.js"),
   'module.exports = require("../library.cjs")(require, require("node:url").pathToFileURL(__filename).href)\n',
 )
-for (const name of ["index", "serve"])
+for (const name of Object.keys(libraryEntries))
   writeFileSync(join(outdir, `${name}.js`), `module.exports = require("./entries.js").${name}()\n`)

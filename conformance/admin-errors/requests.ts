@@ -1,8 +1,8 @@
 /** Sends to real Kafka the request that an event stands for. */
 
 import { committedMetadata, type Simulation } from "quorate"
-import { ask } from "../../tools/real/cluster/ask.ts"
 import { indexOf, topicOf } from "../../src/model/broker/index.ts"
+import { ask } from "../../tools/real/cluster/ask.ts"
 import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
 import { errorName } from "../../tools/wire/kafka/errors.ts"
 import { writeBatch } from "../../tools/wire/kafka/records.ts"

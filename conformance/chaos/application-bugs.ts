@@ -1,8 +1,8 @@
 import { join } from "node:path"
+import { packageRoot } from "../../src/support/package-root.ts"
 import { testApplication } from "../../tools/chaos/library.ts"
 import type { ChaosOptions } from "../../tools/chaos/options/types.ts"
 import type { ApplicationProperty, ChaosReport } from "../../tools/chaos/types.ts"
-import { packageRoot } from "../../src/support/package-root.ts"
 import { installProgram } from "../clients/install.ts"
 import { libraries } from "../clients/libraries.ts"
 

@@ -1,7 +1,7 @@
 import { join } from "node:path"
+import { packageRoot } from "../../src/support/package-root.ts"
 import type { ChaosOptions } from "../../tools/chaos/options/types.ts"
 import type { ApplicationProperty, FaultRun } from "../../tools/chaos/types.ts"
-import { packageRoot } from "../../src/support/package-root.ts"
 import { installProgram } from "../clients/install.ts"
 
 /** A published bug of a client library. */

@@ -1,7 +1,7 @@
 import { join } from "node:path"
 import { test } from "vitest"
-import { runFaultPlan } from "../../src/index.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
+import { runFaultPlan } from "../../tools/index.ts"
 import { installProgram } from "../clients/install.ts"
 import { libraries } from "../clients/libraries.ts"
 

@@ -10,7 +10,7 @@ import {
   faultPlans,
   runFaultPlan,
   testApplication,
-} from "../../src/index.ts"
+} from "../../tools/index.ts"
 
 const clientOf = ({ brokers }: ApplicationContext) => new Kafka({ brokers, logLevel: logLevel.NOTHING })
 const createPartitioner = Partitioners.DefaultPartitioner

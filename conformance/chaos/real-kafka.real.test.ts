@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { expect, onTestFinished, test } from "vitest"
-import { testApplication } from "../../src/index.ts"
+import { testApplication } from "../../tools/index.ts"
 
 /** Whatever the timing, it loses the order whose invoice is rejected, and no other. */
 const forwarder = `

@@ -1,7 +1,7 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { testLocks } from "../../src/index.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
+import { testLocks } from "../../tools/index.ts"
 import { installProgram } from "../clients/install.ts"
 import { libraries } from "../clients/libraries.ts"
 

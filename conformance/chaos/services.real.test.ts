@@ -13,7 +13,7 @@ import {
   type FaultKind,
   runFaultPlan,
   testApplication,
-} from "../../src/index.ts"
+} from "../../tools/index.ts"
 import { listen } from "../../tools/wire/listen.ts"
 
 /** A database: it appends the body of each request to the file that the URL names. */

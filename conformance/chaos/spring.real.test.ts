@@ -3,9 +3,9 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterAll, assert, beforeAll, expect, test } from "vitest"
-import { parseChaosRequest } from "../../tools/chaos/cli/request.ts"
-import { type ChaosOptions, type FaultRun, runFaultPlan } from "../../src/index.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
+import { parseChaosRequest } from "../../tools/chaos/cli/request.ts"
+import { type ChaosOptions, type FaultRun, runFaultPlan } from "../../tools/index.ts"
 import { startPostgres } from "./postgres.ts"
 
 const example = join(packageRoot, "examples/chaos/spring")

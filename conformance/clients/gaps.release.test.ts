@@ -1,12 +1,12 @@
 import { spawn } from "node:child_process"
 import { join } from "node:path"
 import { describe, expect, onTestFinished, test } from "vitest"
-import { type ServedCluster, startCluster } from "../../src/index.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
+import { until } from "../../test/helpers/time.ts"
+import { type ServedCluster, startCluster } from "../../tools/index.ts"
 import { KafkaConnection } from "../../tools/wire/kafka/connection.ts"
 import { newBatch } from "../../tools/wire/kafka/records/batch.ts"
 import { writeBatches } from "../../tools/wire/kafka/records.ts"
-import { until } from "../../test/helpers/time.ts"
 import { type ClientLibrary, installProgram } from "./install.ts"
 
 /* Each of these releases fetches a batch forever, if compaction has removed its last record and no other batch follows in the response. */

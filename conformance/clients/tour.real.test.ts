@@ -1,8 +1,9 @@
 import { spawn } from "node:child_process"
 import { join } from "node:path"
 import { test } from "vitest"
-import { historyOf, judgeHistory, startCluster } from "../../src/index.ts"
+import { historyOf, judgeHistory } from "../../src/index.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
+import { startCluster } from "../../tools/index.ts"
 import { installProgram } from "./install.ts"
 import { libraries } from "./libraries.ts"
 

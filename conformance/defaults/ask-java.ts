@@ -1,8 +1,8 @@
 import { execFile } from "node:child_process"
 import { join } from "node:path"
 import { promisify } from "node:util"
-import { ensureJars } from "../../tools/real-servers/jars.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
+import { ensureJars } from "../../tools/real-servers/jars.ts"
 
 /** Runs a program of this folder with the classes of a release. It gives one answer for each line. */
 export async function askJava(

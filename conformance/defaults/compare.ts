@@ -6,8 +6,8 @@ import { promisify } from "node:util"
 import { expect } from "vitest"
 import { compareVersions } from "../../src/formats/spec/versions.ts"
 import { kafkaDefaults } from "../../src/model/broker/known-settings/defaults.ts"
-import { ensureJars } from "../../tools/real-servers/jars.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
+import { ensureJars } from "../../tools/real-servers/jars.ts"
 
 /** The settings that came with transactions, in Kafka 0.11. */
 const ofTransactions = /^transaction\.|^isolation\.level$/

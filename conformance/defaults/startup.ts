@@ -3,9 +3,9 @@
 import fc from "fast-check"
 import { readInputs } from "../../src/deployment/files/read-inputs.ts"
 import { interpretInputs } from "../../src/deployment/interpret/interpret.ts"
-import { listSupportedModes, parseReleaseLine } from "../../tools/real-servers/releases.ts"
-import { QuorateError } from "../../src/support/errors.ts"
 import { loadCatalogue } from "../../src/deployment/kafka-settings/catalogue.ts"
+import { QuorateError } from "../../src/support/errors.ts"
+import { listSupportedModes, parseReleaseLine } from "../../tools/real-servers/releases.ts"
 import { askJava } from "./ask-java.ts"
 
 type Settings = Readonly<Record<string, string>>

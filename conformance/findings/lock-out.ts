@@ -1,6 +1,6 @@
-import { RealCluster } from "../../tools/real/cluster/real-cluster.ts"
 import type { PartitionView, RecordedRound, ServerEvent, TopicRequest } from "../../src/driver/instance/recording.ts"
 import { alignColumns } from "../../src/support/columns.ts"
+import { RealCluster } from "../../tools/real/cluster/real-cluster.ts"
 import type { FindingResult, FindingRunOptions, ReproducibleFinding } from "./finding.ts"
 
 /** One step of a script on two brokers and one topic. */

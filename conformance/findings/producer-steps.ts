@@ -1,5 +1,5 @@
-import { waitFor } from "../../tools/real-servers/waiting.ts"
 import { alignColumns } from "../../src/support/columns.ts"
+import { waitFor } from "../../tools/real-servers/waiting.ts"
 import { errorName } from "../../tools/wire/kafka/errors.ts"
 import { isData, type WireBatch } from "../../tools/wire/kafka/records/batch.ts"
 import type { TopicPartitionName } from "../../tools/wire/recorder/kafka/calls/call.ts"

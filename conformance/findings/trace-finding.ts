@@ -1,9 +1,11 @@
 import { join } from "node:path"
 import { systems } from "../../properties/systems.ts"
+import { readTrace, type Trace } from "../../src/formats/trace/read.ts"
+import { packageRoot } from "../../src/support/package-root.ts"
 import { formatDeviationLines, formatExecutedMove } from "../../tools/real/cli/real-report.ts"
-import { ReproductionRunner } from "../../tools/real/pauses/plan-runner.ts"
 import { retryIfDisturbed } from "../../tools/real/cluster/errors.ts"
 import type { RealClusterOptions } from "../../tools/real/cluster/settings.ts"
+import { ReproductionRunner } from "../../tools/real/pauses/plan-runner.ts"
 import {
   isObstacle,
   type PlannedMove,
@@ -12,8 +14,6 @@ import {
 } from "../../tools/real/reproduce/plan.ts"
 import { createPlan } from "../../tools/real/reproduce/planner.ts"
 import { type ReproductionResult, runPlan } from "../../tools/real/reproduce/run-plan.ts"
-import { readTrace, type Trace } from "../../src/formats/trace/read.ts"
-import { packageRoot } from "../../src/support/package-root.ts"
 import { HistoryRecorder } from "../../tools/wire/recorder/history.ts"
 import { fetchFrom } from "../../tools/wire/recorder/kafka/calls/logs.ts"
 import { KafkaClient } from "../../tools/wire/recorder/kafka/client.ts"

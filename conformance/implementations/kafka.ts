@@ -1,7 +1,6 @@
 import { parseArgs } from "node:util"
 import { toWriteResult } from "../../src/adapters/cluster/partition-model.ts"
 import { exitCodes } from "../../src/cli/exit.ts"
-import { RealCluster } from "../../tools/real/cluster/real-cluster.ts"
 import type { LockstepMove, PartitionView, RecordWrite, ServerEvent } from "../../src/driver/instance/recording.ts"
 import {
   type PartitionImplementation,
@@ -11,6 +10,7 @@ import {
 } from "../../src/index.ts"
 import type { AdminRequest } from "../../src/model/broker/requests.ts"
 import { upTo } from "../../src/model/up-to.ts"
+import { RealCluster } from "../../tools/real/cluster/real-cluster.ts"
 
 /** Checks real Kafka through the public adapter interface. `--unclean` switches unclean elections on without telling the model. */
 const { values } = parseArgs({

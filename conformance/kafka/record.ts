@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises"
+import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
 import { connectToKafka } from "../../tools/test/kafka/cluster.ts"
 import { type FaultRound, ownPrefix } from "../../tools/test/options.ts"
-import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
 import { HistoryRecorder } from "../../tools/wire/recorder/history.ts"
 import { parseUrl } from "../../tools/wire/url.ts"
 import { type FaultableServers, type HistoryPlan, recordPhase } from "../faults.ts"

@@ -1,7 +1,7 @@
-import type { RequestVector } from "../../tools/vectors/vector.ts"
 import { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
 import { shortTimeouts } from "../../tools/real-servers/kafka-settings.ts"
 import { waitFor } from "../../tools/real-servers/waiting.ts"
+import type { RequestVector } from "../../tools/vectors/vector.ts"
 import { HistoryRecorder } from "../../tools/wire/recorder/history.ts"
 import type { TopicPartitionName } from "../../tools/wire/recorder/kafka/calls/call.ts"
 import { fetchFrom, listOffsets, produce } from "../../tools/wire/recorder/kafka/calls/logs.ts"

@@ -1,8 +1,8 @@
 import { join } from "node:path"
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
+import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
 import { readCases } from "../../tools/test/files/cases.ts"
 import { testServer } from "../../tools/test/test-server.ts"
-import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
 import { folderOf } from "../servers/other-brokers.ts"
 import { startHealthyKafka } from "./healthy-kafka.ts"
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { selectRules } from "../../tools/test/catalog.ts"
 import { kafkaModel } from "../../tools/strict/kafka/index.ts"
+import { selectRules } from "../../tools/test/catalog.ts"
 import { concurrentServerMutants } from "./mutants/concurrency.ts"
 import { serverMutants } from "./mutants/index.ts"
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
-import { testServer } from "../../tools/test/test-server.ts"
-import { zooKeeperModel } from "../../tools/strict/zookeeper/index.ts"
 import { ZooKeeperEnsemble } from "../../tools/real-servers/zookeeper-ensemble.ts"
+import { zooKeeperModel } from "../../tools/strict/zookeeper/index.ts"
+import { testServer } from "../../tools/test/test-server.ts"
 
 const features = zooKeeperModel.features.map(({ name }) => name)
 

@@ -1,5 +1,5 @@
-import { checkRelease } from "../../tools/real-servers/releases.ts"
 import { QuorateError } from "../../src/support/errors.ts"
+import { checkRelease } from "../../tools/real-servers/releases.ts"
 import { runCommand } from "../run-command.ts"
 import { recordSeeds, useFiles } from "./commands.ts"
 import { kafkaWith } from "./kafka/subject.ts"

@@ -1,11 +1,11 @@
 import { execFileSync } from "node:child_process"
 import { existsSync } from "node:fs"
 import { join } from "node:path"
-import { testServer } from "../../tools/test/test-server.ts"
 import { ensureJars } from "../../tools/real-servers/jars.ts"
 import { javaProgram } from "../../tools/real-servers/java.ts"
 import { classArchive } from "../../tools/real-servers/kafka-cluster.ts"
 import type { KafkaRelease } from "../../tools/real-servers/releases.ts"
+import { testServer } from "../../tools/test/test-server.ts"
 import { startHealthyKafka } from "../live/healthy-kafka.ts"
 
 /** The tests start many servers. So Java first archives the classes that one of them loads (class data sharing). */

@@ -1,9 +1,9 @@
 import { execFileSync } from "node:child_process"
 import { join } from "node:path"
-import { ServerProcesses } from "../../tools/real-servers/server-processes.ts"
-import { startupPolling, waitFor } from "../../tools/real-servers/waiting.ts"
 import { QuorateError } from "../../src/support/errors.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
+import { ServerProcesses } from "../../tools/real-servers/server-processes.ts"
+import { startupPolling, waitFor } from "../../tools/real-servers/waiting.ts"
 
 const cache = join(packageRoot, "node_modules/.cache/quorate")
 

@@ -6,8 +6,8 @@ import { delimiter, join } from "node:path"
 import { afterAll, expect, onTestFinished, test } from "vitest"
 import { parseAllDocuments } from "yaml"
 import { bundledCommand } from "../../scripts/bundled-command.ts"
-import { waitFor } from "../../tools/real-servers/waiting.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
+import { waitFor } from "../../tools/real-servers/waiting.ts"
 import { reservePorts } from "../../tools/wire/ports.ts"
 
 const examples = join(packageRoot, "examples/shards")

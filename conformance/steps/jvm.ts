@@ -6,8 +6,8 @@ import { delimiter, join } from "node:path"
 import { compileJava, exampleFolder, listJavaFiles } from "../../examples/kafka-raft/build.ts"
 import { jdkProgram } from "../../examples/kafka-raft/tools.ts"
 import { AdapterProgram } from "../../src/adapters/connect/program.ts"
-import { ensureJars } from "../../tools/real-servers/jars.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
+import { ensureJars } from "../../tools/real-servers/jars.ts"
 import type { Facts } from "./runner.ts"
 
 interface JvmSetup {

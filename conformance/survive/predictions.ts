@@ -1,7 +1,7 @@
 import { expect, vi } from "vitest"
-import { surviveLive } from "../../tools/survive/survive-live.ts"
-import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
 import { quorate } from "../../test/helpers/toy-io.ts"
+import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
+import { surviveLive } from "../../tools/survive/survive-live.ts"
 
 /** The columns of a row in the table of `quorate survive`. */
 export interface SurviveColumns {

@@ -1,12 +1,12 @@
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { afterAll, beforeAll, expect, test } from "vitest"
+import { fileIn, quorateLive, toyRoot } from "../../test/helpers/toy-io.ts"
 import { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
 import { storeReaders } from "../../tools/wire/client-properties/key-store.ts"
 import { readAccess } from "../../tools/wire/client-properties/read-access.ts"
 import { bootstrap } from "../../tools/wire/kafka/bootstrap.ts"
 import { reservePorts } from "../../tools/wire/ports.ts"
-import { fileIn, quorateLive, toyRoot } from "../../test/helpers/toy-io.ts"
 import { keyPassword, makeStores, storePassword } from "./certificates.ts"
 
 const folder = toyRoot()

@@ -1,8 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { expect, onTestFinished, test } from "vitest"
-import { historyInFile, judgeHistory, testServer } from "../../src/index.ts"
-import { startEnsemble } from "../../tools/serve/index.ts"
+import { historyInFile, judgeHistory } from "../../src/index.ts"
 import { temporaryFile } from "../../test/helpers/temporary-file.ts"
+import { testServer } from "../../tools/index.ts"
+import { startEnsemble } from "../../tools/serve/index.ts"
 
 test("a served ensemble passes `test`, and `judge` allows its history through a crash and a partition of the leader", async () => {
   const ensemble = await startEnsemble({ set: { tickTime: 200, maxSessionTimeout: 60_000 } })

@@ -5,12 +5,12 @@ import { applicationBugOptions, applicationBugs, testApplicationBug } from "../.
 import { type ClientBug, clientBugs, installClientProgram, showsBug } from "../../conformance/chaos/client-bugs.ts"
 import { installProgram } from "../../conformance/clients/install.ts"
 import { libraries } from "../../conformance/clients/libraries.ts"
+import { packageRoot } from "../../src/support/package-root.ts"
 import { runFaultPlan, testApplication } from "../../tools/chaos/library.ts"
 import { readSaved, serializeFailure } from "../../tools/chaos/options/saved.ts"
 import type { ChaosOptions } from "../../tools/chaos/options/types.ts"
 import { formatChaosReport } from "../../tools/chaos/report-text.ts"
 import type { ChaosReport, FaultPlan, ShrunkFailure } from "../../tools/chaos/types.ts"
-import { packageRoot } from "../../src/support/package-root.ts"
 
 /* `npm run bench -- chaos mistakes | fixed | correct | clients [NAME…]` prints rows for BENCHMARKS.md on stdout, and each report on stderr.
  * `--save FOLDER` keeps the plan of each failure, and `real --save FOLDER` replays those on real Kafka.

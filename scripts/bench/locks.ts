@@ -1,9 +1,9 @@
 import { parseArgs } from "node:util"
 import { installLockProgram, lockBugs } from "../../conformance/locks/bugs.ts"
+import { formatCount } from "../../src/support/text.ts"
 import { testLocks } from "../../tools/chaos/library.ts"
 import type { LockApplication, LockFault } from "../../tools/chaos/locks/types.ts"
 import { formatChaosReport } from "../../tools/chaos/report-text.ts"
-import { formatCount } from "../../src/support/text.ts"
 
 /*
  * `npm run bench -- locks [--fixed] [--real] [--seed N]… [NAME…]` prints rows for BENCHMARKS.md on stdout, and each report on

@@ -1,5 +1,6 @@
 import { systems } from "../../properties/systems.ts"
 import { buildVariants } from "../../src/cli/list/variants.ts"
+import { loadTable, type SettingScope } from "../../src/deployment/kafka-settings/catalogue.ts"
 import { listScenarioNames, scenarioFile } from "../../src/formats/spec/find-scenario.ts"
 import type { KnownSetting, System } from "../../src/formats/spec/system.ts"
 import { kafkaSettings, type SettingRow, topicSettings } from "../../src/model/broker/known-settings/table.ts"
@@ -8,7 +9,6 @@ import { normaliseName } from "../../src/support/nearest.ts"
 import { type SchemaShape, shapeOf, shapesAt } from "../../src/support/shape.ts"
 import { partAt } from "../../src/support/validate.ts"
 import { readDocument } from "../../src/support/yaml/document.ts"
-import { loadTable, type SettingScope } from "../../src/deployment/kafka-settings/catalogue.ts"
 
 const topicSection = "kafka.topics.*"
 

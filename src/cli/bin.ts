@@ -1,18 +1,6 @@
 #!/usr/bin/env node
-import { formatHelp, mainHelp } from "./help.ts"
-import { newOutput } from "./process/output.ts"
-import { reportError } from "./process/report-error.ts"
+// The executable of the core alone.
+import { coreCommands } from "./commands.ts"
+import { startProcess } from "./start-process.ts"
 
-const argv = process.argv.slice(2)
-const output = newOutput()
-// Node itself would exit with 1, which means that a property is violated.
-process.on("uncaughtException", (error) => process.exit(reportError(error, argv, output)))
-
-// Loaded only now, so that a damaged installation is reported too.
-if (argv.length <= 1 && ["help", "--help", "-h"].includes(argv[0] ?? "help")) {
-  const { terminal } = await import("./process/terminal.ts")
-  output.out(formatHelp(terminal().program, mainHelp))
-} else {
-  const { supervise } = await import("./process/supervisor.ts")
-  supervise(argv, output)
-}
+await startProcess(coreCommands, import.meta.url)

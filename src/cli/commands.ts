@@ -1,4 +1,4 @@
-// The table of commands. The main thread reads it too, so it imports the code of a command only on demand.
+// The commands of the core. The main thread reads it too, so it imports the code of a command only on demand.
 import type { CommandContext } from "./context.ts"
 import type { ExitCode } from "./exit.ts"
 
@@ -29,7 +29,10 @@ export interface Command {
   readonly pointsToHelp?: true
 }
 
-const table: Readonly<Record<string, Command>> = {
+/** The commands of a program by name, except `help`. */
+export type Commands = ReadonlyMap<string, Command>
+
+export const coreTable = {
   check: {
     load: async () => (await import("./check/command.ts")).check,
     systems: async (args) => (await import("./check/command.ts")).findModelName(args),
@@ -56,22 +59,6 @@ const table: Readonly<Record<string, Command>> = {
     endsThread: true,
     pointsToHelp: true,
   },
-  serve: {
-    load: async () => (await import("../../tools/serve/cli/command.ts")).serve,
-    systems: "none",
-    compiler: "unchanged",
-    input: "console",
-    followsLauncher: true,
-    endsThread: true,
-    pointsToHelp: true,
-  },
-  chaos: {
-    load: async () => (await import("../../tools/chaos/cli/command.ts")).chaos,
-    systems: "none",
-    onStop: "clean up",
-    followsLauncher: true,
-    pointsToHelp: true,
-  },
   judge: {
     load: async () => (await import("./judge/command.ts")).judge,
     systems: "none",
@@ -81,14 +68,7 @@ const table: Readonly<Record<string, Command>> = {
     endsThread: true,
     pointsToHelp: true,
   },
-  vectors: { load: async () => (await import("../../tools/vectors/cli/command.ts")).vectors, systems: "none" },
   quorum: { load: async () => (await import("./quorum/command.ts")).quorum, systems: "none" },
-  survive: {
-    load: async () => (await import("../../tools/survive/cli/command.ts")).survive,
-    systems: "none",
-    pointsToHelp: true,
-    compiler: "late",
-  },
   explain: { load: async () => (await import("./reference/explain.ts")).explain },
   rules: { load: async () => (await import("./reference/rules.ts")).rules },
   bugs: { load: async () => (await import("./bugs/command.ts")).bugs, onStop: "report", compiler: "late" },
@@ -96,10 +76,9 @@ const table: Readonly<Record<string, Command>> = {
   profiles: { load: async () => (await import("./reference/profiles.ts")).profiles },
   list: { load: async () => (await import("./list/command.ts")).list },
   demo: { load: async () => (await import("./demo/command.ts")).demo },
-}
+} as const satisfies Readonly<Record<string, Command>>
 
-/** Every command except `help`. */
-export const commands: ReadonlyMap<string, Command> = new Map(Object.entries(table))
+export const coreCommands: Commands = new Map(Object.entries(coreTable))
 
 /** The name of the command whose code a command line needs. */
 export const nameCommand = ([first = "", second = ""]: readonly string[]): string => (first === "help" ? second : first)

@@ -3,9 +3,9 @@ import { join } from "node:path"
 import { expect, test } from "vitest"
 import { parse } from "yaml"
 import { systems } from "../../properties/systems.ts"
+import { commands } from "../../test/helpers/all-commands.ts"
 import { fileIn, quorate, toyDemonstration, toyRoot } from "../../test/helpers/toy-io.ts"
 import { packageRoot } from "../support/package-root.ts"
-import { commands } from "./commands.ts"
 
 const text = "\u001b[31mred\u001b]0;title\u0007\u009b"
 const root = toyRoot()

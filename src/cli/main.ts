@@ -5,7 +5,7 @@ import { packageRoot } from "../support/package-root.ts"
 import { findSecretsInWords } from "../support/secrets/find.ts"
 import { findInheritedSecrets, maskOutput, rememberSecrets } from "../support/secrets/known.ts"
 import { version } from "../support/version.ts"
-import { commands, type RunCommand } from "./commands.ts"
+import type { Commands, RunCommand } from "./commands.ts"
 import type { CommandContext } from "./context.ts"
 import type { ExitCode } from "./exit.ts"
 import { mainHelp } from "./help.ts"
@@ -16,25 +16,31 @@ import { runCommand } from "./run-command.ts"
 /** The code, models and files that the program works with; tests use their own. */
 export interface ProgramParts
   extends Pick<CommandContext, "systems" | "incidents" | "deployment" | "gate" | "demonstration"> {
+  readonly commands: Commands
   /** The command that `nameCommand` names, if there is one. */
   readonly run: RunCommand | undefined
   readonly root?: string
 }
 
 /** Runs one command line, and gives the exit code. Never throws. */
-export function main(argv: readonly string[], io: Io, { run, root = packageRoot, ...parts }: ProgramParts): ExitCode {
+export function main(
+  argv: readonly string[],
+  io: Io,
+  { commands, run, root = packageRoot, ...parts }: ProgramParts,
+): ExitCode {
   const [name = ""] = argv
+  const command = commands.get(name)
   rememberSecrets([...findSecretsInWords(argv).flat(), ...findInheritedSecrets()])
   return withOutputs(filterOutput(io, maskOutput), (io) =>
-    runCommand(argv, io, commands.has(name) ? name : undefined, (help) =>
-      dispatch(argv, run, { ...parts, io, root, help }),
+    runCommand(argv, io, command && { ...command, name }, (help) =>
+      dispatch(argv, { commands, run }, { ...parts, io, root, help }),
     ),
   )
 }
 
 function dispatch(
   [first = "help", ...rest]: readonly string[],
-  run: RunCommand | undefined,
+  { commands, run }: Pick<ProgramParts, "commands" | "run">,
   context: CommandContext,
 ): ExitCode {
   if (run !== undefined) return run(first === "help" ? ["--help"] : rest, context)

@@ -6,7 +6,7 @@ import { runCommand } from "./run-command.ts"
 function printError(message: string, details: ErrorDetails): readonly string[] {
   const lines: string[] = []
   const io: Partial<Io> = { program: "quorate", status() {}, err: (line) => lines.push(line) }
-  runCommand([], io as Io, "replay", () => {
+  runCommand([], io as Io, { name: "replay" }, () => {
     throw new QuorateError("BAD_TRACE", message, { details })
   })
   return lines

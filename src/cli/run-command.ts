@@ -1,6 +1,6 @@
 import { formatCommandLine } from "../support/command-line.ts"
 import { isOutOfMemory, QuorateError, withoutBugPrefix } from "../support/errors.ts"
-import { commands } from "./commands.ts"
+import type { Command } from "./commands.ts"
 import type { CommandContext } from "./context.ts"
 import { type ExitCode, errorExitCodes, exitBug } from "./exit.ts"
 import { formatHelp } from "./help.ts"
@@ -8,12 +8,15 @@ import type { Io } from "./io.ts"
 import { memoryRanOut } from "./process/machine-memory.ts"
 import { UsageErrorWithHints } from "./usage-hints.ts"
 
-/** Runs a command, prints its error if it has one, and gives the exit code. Never throws. `name` says whose help to point to. */
+/** The command to whose help an error points. */
+type NamedCommand = Pick<Command, "pointsToHelp"> & { readonly name: string }
+
+/** Runs a command, prints its error if it has one, and gives the exit code. Never throws. */
 export function runCommand(
   argv: readonly string[],
   io: Io,
-  name: string | undefined,
-  command: (help: CommandContext["help"]) => ExitCode,
+  command: NamedCommand | undefined,
+  run: (help: CommandContext["help"]) => ExitCode,
 ): ExitCode {
   const printHelp = (text: string): number => {
     for (const line of formatHelp(io.program, text).split("\n")) io.out(line)
@@ -21,13 +24,13 @@ export function runCommand(
   }
   const printError = (error: unknown): number => {
     io.status("")
-    const { exitCode, json, besideError, lines } = describeError(error, argv, name, io)
+    const { exitCode, json, besideError, lines } = describeError(error, argv, command, io)
     if (argv.includes("--json")) io.out(JSON.stringify({ error: json, ...besideError }, null, 2))
     for (const line of lines) io.err(line)
     return exitCode
   }
   try {
-    const exit = command(printHelp)
+    const exit = run(printHelp)
     return typeof exit === "number" ? exit : exit.catch(printError)
   } catch (error) {
     return printError(error)
@@ -42,7 +45,12 @@ interface ErrorReport {
   readonly lines: readonly string[]
 }
 
-function describeError(error: unknown, argv: readonly string[], name: string | undefined, io: Io): ErrorReport {
+function describeError(
+  error: unknown,
+  argv: readonly string[],
+  command: NamedCommand | undefined,
+  io: Io,
+): ErrorReport {
   const message = error instanceof Error ? error.message : String(error)
   const stack =
     io.isVerbose || argv.includes("--verbose") ? [String((error instanceof Error && error.stack) || error)] : []
@@ -59,7 +67,7 @@ function describeError(error: unknown, argv: readonly string[], name: string | u
     }
   }
   if (error instanceof QuorateError) {
-    const next = suggestNextStep(error, name, io.program)
+    const next = suggestNextStep(error, command, io.program)
     const hints = error instanceof UsageErrorWithHints ? error.hints : undefined
     return {
       exitCode: errorExitCodes[error.code],
@@ -81,14 +89,14 @@ function describeError(error: unknown, argv: readonly string[], name: string | u
 /** What to do after an error; nothing more where the message names a command. */
 function suggestNextStep(
   { code, details }: QuorateError,
-  command: string | undefined,
+  command: NamedCommand | undefined,
   program: string,
 ): readonly string[] {
   if (details?.hasNextStep || code === "UNWRITABLE") return []
-  if (commands.get(command ?? "")?.pointsToHelp) return [`See ${program} help ${command}`]
+  if (command?.pointsToHelp) return [`See ${program} help ${command.name}`]
   switch (code) {
     case "USAGE":
-      return [`See ${program} help${command === undefined ? "" : ` ${command}`}`]
+      return [`See ${program} help${command === undefined ? "" : ` ${command.name}`}`]
     case "UNKNOWN_MODEL":
     case "UNKNOWN_SCENARIO":
       return [`To see what exists: ${program} list`]

@@ -1,43 +1,5 @@
-// The thread of a command, or one of the other threads of a search. Each loads only the code and the models that it needs.
-import { workerData } from "node:worker_threads"
-import { loadSystems } from "../../properties/load-systems.ts"
-import { drivenModelNames } from "../incidents/model-names.ts"
-import { enableParseCache } from "../support/yaml/parse-cache.ts"
-import { commands, nameCommand } from "./commands.ts"
-import type { Io } from "./io.ts"
-import { main } from "./main.ts"
-import { compileLate, compileQuickly, enableCompileCache, flushCompileCache } from "./process/compiler.ts"
-import type { WorkerInput } from "./process/messages.ts"
-import { work } from "./process/worker-io.ts"
+// The entry of each thread that `bin.ts` starts.
+import { coreCommands } from "./commands.ts"
+import { runThread } from "./run-thread.ts"
 
-async function loadAndRun(argv: readonly string[], io: Io): Promise<number> {
-  const command = commands.get(nameCommand(argv))
-  const run = await command?.load()
-  const needed = command === undefined || argv[0] === "help" ? "none" : command.systems
-  const model = typeof needed === "function" ? await needed(argv.slice(1)) : undefined
-  const systems = needed === "none" ? [] : await loadSystems(model)
-  // Only the models of a cluster or an ensemble have incidents. An input that names no single model may be the files of
-  // a real cluster, which `deployment` reads.
-  const isDriven =
-    typeof needed === "function" && drivenModelNames.some((name) => systems.some((one) => one.name === name))
-  const incidents = isDriven ? await import("../incidents/index.ts") : undefined
-  const deployment = isDriven && model === undefined ? await import("../deployment/index.ts") : undefined
-  flushCompileCache()
-  if (command?.compiler !== "unchanged") compileQuickly()
-  if (command?.compiler === "late") compileLate()
-  const gate = deployment && argv.includes("check") ? await import("./survive/gate.ts") : undefined
-  return main(argv, io, { run, systems, incidents, deployment, gate })
-}
-
-if (!process.env.NODE_DISABLE_COMPILE_CACHE) enableParseCache()
-
-// Only the thread of a command is started with `workerData`.
-if (workerData) {
-  enableCompileCache()
-  await work(loadAndRun)
-  // This ends only the thread.
-  if (commands.get(nameCommand((workerData as WorkerInput).argv))?.endsThread) process.exit()
-} else {
-  const { awaitTasks } = await import("./search-thread.ts")
-  awaitTasks()
-}
+await runThread(coreCommands, () => import("../index.ts"))

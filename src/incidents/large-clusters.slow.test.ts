@@ -3,8 +3,6 @@ import { expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
 import { compose, described, kraftNodes, threeReplicas } from "../../test/helpers/survive/operator-files.ts"
 import { fileIn, quorate, toyRoot } from "../../test/helpers/toy-io.ts"
-import { isObstacle } from "../../tools/real/reproduce/plan.ts"
-import { planOrSubstitute } from "../../tools/real/reproduce/substitute.ts"
 import { assertRuns, clusterRuns, lostRecords, saveIncident, simulate, step, troublesOf } from "../index.ts"
 import { upTo } from "../model/up-to.ts"
 import { packageRoot } from "../support/package-root.ts"
@@ -101,21 +99,6 @@ test("the files of a cluster keep their racks and the numbers of their partition
   const { code, text } = replay({ cluster, events: ["write orders-70", "crash-rack 上海", "write orders-70"] })
   expect([code, text]).toEqual([0, expect.stringContaining("Brokers 2, 5, 8, 11 and 14, and controller 2 are down")])
   expect(text).toContain("orders-70 is on brokers 12,13,14")
-})
-
-test("real servers get the partitions of a reduced cluster under new numbers", () => {
-  const kafka = { brokers: 3, topics: { orders: { partitions: 100, replicationFactor: 1 } } }
-  const document = createDocument(
-    {
-      model: "kraft",
-      config: { kafka },
-      property: "a-lost-disk-costs-an-acknowledged-record",
-      events: ["write orders-70", "lose-disk 2"],
-    },
-    "incident",
-  )
-  const { plan } = planOrSubstitute(loadIncident(document, { systems, overrides: [], root: packageRoot }))
-  expect([isObstacle(plan), plan.notes?.[0]]).toEqual([false, expect.stringMatching(/orders-70 is orders-\d\b/)])
 })
 
 test("the listed partitions of an internal topic end like those of any other on the same brokers", () => {

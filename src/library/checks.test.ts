@@ -22,7 +22,6 @@ test.each(
     judgeHistory: () => library.judgeHistory(library.historyOf([]), typo),
     historyInFile: () => library.historyInFile("a.ndjson", typo),
     follow: () => library.follow(model, [], {} as never, typo),
-    faultPlans: () => library.faultPlans(typo),
     askKraftCluster: () => library.askKraftCluster(config, model.initial, "orders", { is: "cancel", sede: 1 } as never),
   }),
 )("%s rejects an unknown option", (name, call) => {
@@ -30,7 +29,6 @@ test.each(
 })
 
 test("unknown names and unparsed settings are errors", () => {
-  expect(() => library.faultPlans({ faults: ["kil" as never] })).toThrow("did you mean kill?")
   const overrides = ["kafka.brokers=4" as never]
   expect(() => library.readScenario(library.findScenario("kraft").path, library.systems, { overrides })).toThrow(
     "parseOverride",

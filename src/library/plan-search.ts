@@ -10,7 +10,7 @@ import {
   describeViolations,
   formatPlanHeadline,
 } from "../change-plans/report-text.ts"
-import { type PlanReport, saveShortestRun, toPlanReport } from "../change-plans/result.ts"
+import { type ChangePlanReport, saveShortestRun, toPlanReport } from "../change-plans/result.ts"
 import { resolveClusterKey } from "../deployment/index.ts"
 import { isChangePlan } from "../formats/stored/file-kind.ts"
 import { QuorateError } from "../support/errors.ts"
@@ -20,7 +20,7 @@ import { type CheckOptions, commonOptions, readCheckOptions } from "./check-opti
 import { systems } from "./models.ts"
 import { isStrictAbout } from "./strictness.ts"
 
-export type { PlanReport }
+export type { ChangePlanReport }
 
 /** A change plan, with the keys of its file. */
 export interface ChangePlan {
@@ -44,7 +44,7 @@ export function searchPlan(
   caller: string,
   given: ChangePlan | string,
   options: CheckOptions,
-): { readonly report: PlanReport; describe(): string } {
+): { readonly report: ChangePlanReport; describe(): string } {
   const { runs, seed, strict = false, traceDir } = readCheckOptions(caller, options, commonOptions)
   const [written, folder] =
     typeof given === "string"

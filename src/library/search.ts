@@ -1,4 +1,4 @@
-import type { PlanReport } from "../change-plans/result.ts"
+import type { ChangePlanReport } from "../change-plans/result.ts"
 import { check } from "../commands/check/check.ts"
 import type { CheckFinding } from "../commands/check/check-finding.ts"
 import { type CheckResult, toReport } from "../commands/check/outcome.ts"
@@ -76,7 +76,7 @@ interface Searched {
  * @example
  * const { verdict, counterexample } = search(defineScenario({ extends: "kraft" }), { runs: 200, seed: 1 })
  */
-export function search(plan: ChangePlan | string, options?: CheckOptions): PlanReport
+export function search(plan: ChangePlan | string, options?: CheckOptions): ChangePlanReport
 export function search<Name extends SimulatedModel = "kraft">(
   setups: GivenSetups<Name>,
   options?: ScenarioOptions,
@@ -85,7 +85,7 @@ export function search<S extends object, T extends Step = Step>(
   scenario: GivenScenario<S, T>,
   options?: ScenarioOptions,
 ): WithSteps<ScenarioReport, T>
-export function search(given: object | string, options: ScenarioOptions = {}): ScenarioReport | PlanReport {
+export function search(given: object | string, options: ScenarioOptions = {}): ScenarioReport | ChangePlanReport {
   return isPlan(given) ? searchPlan("search", given, options).report : searchGiven("search", given, options).report
 }
 
@@ -101,7 +101,7 @@ export function search(given: object | string, options: ScenarioOptions = {}): S
  *   assertScenario(scenario, { runs: 200, traceDir: "traces" })
  * })
  */
-export function assertScenario(plan: ChangePlan | string, options?: CheckOptions): PlanReport
+export function assertScenario(plan: ChangePlan | string, options?: CheckOptions): ChangePlanReport
 export function assertScenario<Name extends SimulatedModel = "kraft">(
   setups: GivenSetups<Name>,
   options?: ScenarioOptions,
@@ -110,7 +110,10 @@ export function assertScenario<S extends object>(
   given: GivenScenario<S, Step>,
   options?: ScenarioOptions,
 ): ScenarioReport
-export function assertScenario(given: object | string, options: ScenarioOptions = {}): ScenarioReport | PlanReport {
+export function assertScenario(
+  given: object | string,
+  options: ScenarioOptions = {},
+): ScenarioReport | ChangePlanReport {
   if (isPlan(given)) {
     const { report, describe } = searchPlan("assertScenario", given, options)
     return assertPass(report, describe)

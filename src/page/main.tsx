@@ -1,6 +1,7 @@
-// Runs in the browser, and makes the page that the command has rendered interactive.
-import { hydrate } from "preact"
+// Runs in the browser.
+
 import { config as zodConfig } from "zod"
+import { hydratePage } from "./hydrate-page.ts"
 import type { ExplorerFactory } from "./own-run/use-run.ts"
 import type { PageData } from "./page-data.ts"
 import { PageView } from "./page-view.tsx"
@@ -12,6 +13,4 @@ zodConfig({ jitless: true })
 const createExplorer: ExplorerFactory = (page) =>
   (require("./own-run/explorer.ts") as typeof import("./own-run/explorer.ts")).createExplorer(page)
 
-const root = document.getElementById("page")
-const json = document.getElementById("data")?.textContent
-if (root && json) hydrate(<PageView page={JSON.parse(json) as PageData} createExplorer={createExplorer} />, root)
+hydratePage((page: PageData) => <PageView page={page} createExplorer={createExplorer} />)

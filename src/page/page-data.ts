@@ -3,9 +3,7 @@ import type { DrawnStep, TraceDiagram } from "../formats/picture/picture.ts"
 import type { DrawnRun } from "../formats/picture/run.ts"
 import type { TraceData } from "../formats/trace/trace.ts"
 import type { HistoryTimeline } from "../oracle/history/timeline.ts"
-import type { ChaosPage } from "../../tools/chaos/page/data.ts"
 import type { PageReport } from "./page-report.ts"
-import type { TestPage } from "../../tools/test/page/data.ts"
 
 /** What a page is about, and what became of it. */
 export interface PageHeading {
@@ -69,54 +67,6 @@ export interface HistoryPage {
   readonly timeline: HistoryTimeline
 }
 
-/** The page of what a cluster survives. */
-export interface SurvivePage {
-  readonly kind: "survive"
-  readonly title: string
-  /** The files that describe the cluster. */
-  readonly source: string
-  readonly verdict: string
-  /** The bounds within which a pass holds. */
-  readonly bounds: readonly string[]
-  /** The cluster in a line. */
-  readonly says: string
-  readonly settings: readonly ReadSetting[]
-  /** What was left out or not used, a sentence each. */
-  readonly notes: readonly string[]
-  /** What the first table rests on: the present state, assumptions, and notes on the input. */
-  readonly remarks: readonly string[]
-  /** How many topics are at risk, and the worst of them. */
-  readonly atRisk: {
-    readonly count: number
-    readonly topics: readonly { readonly name: string; readonly says: string }[]
-  }
-  readonly heads: readonly string[]
-  readonly tables: readonly FailureTable[]
-  /** Losses and requirements. */
-  readonly findings: readonly SurvivalFinding[]
-  readonly advice: readonly string[]
-  readonly stories: readonly SurvivalTimeline[]
-}
-
-/** A setting, and where it is written. */
-export interface ReadSetting {
-  readonly name: string
-  readonly value: string
-  readonly place: string
-}
-
-/** What happens to some topics in each failure. */
-export interface FailureTable {
-  /** The topics, where they are not all of them. */
-  readonly says: string
-  readonly rows: readonly {
-    readonly fails: string
-    readonly cells: readonly { readonly says: string; readonly isBad: boolean }[]
-    /** The number of its timeline. */
-    readonly story: number
-  }[]
-}
-
 /** A sentence on a cluster, with the number of its timeline if it has one. */
 export interface SurvivalFinding {
   /** A dash marks a fact that does not decide the verdict. */
@@ -167,7 +117,7 @@ export interface AdapterPage extends PageHeading {
   readonly picture: TraceDiagram<DrawnStep>
 }
 
-export type PageData = AdapterPage | ChaosPage | TracePage | HistoryPage | PlanPage | SurvivePage | TestPage
+export type PageData = AdapterPage | TracePage | HistoryPage | PlanPage
 
 /** The body of a page, with all text escaped, and its style sheet. */
 export interface RenderedPage {

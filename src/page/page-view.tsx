@@ -1,11 +1,8 @@
 import { AdapterView } from "./adapter-page.tsx"
-import { ChaosView } from "../../tools/chaos/page/view.tsx"
 import { HistoryView } from "./history-page.tsx"
 import type { ExplorerFactory } from "./own-run/use-run.ts"
 import type { PageData } from "./page-data.ts"
 import { PlanView } from "./plan-page.tsx"
-import { SurviveView } from "../../tools/survive/page/view.tsx"
-import { TestView } from "../../tools/test/page/view.tsx"
 import { TraceView } from "./trace-page.tsx"
 
 /** The view for each kind of page. */
@@ -17,9 +14,6 @@ export function PageView({
   readonly createExplorer?: ExplorerFactory
 }) {
   if (page.kind === "adapter") return <AdapterView page={page} />
-  if (page.kind === "chaos") return <ChaosView page={page} />
   if (page.kind === "plan") return <PlanView page={page} />
-  if (page.kind === "test") return <TestView page={page} />
-  if (page.kind === "survive") return <SurviveView page={page} />
   return page.kind === "trace" ? <TraceView page={page} createExplorer={createExplorer} /> : <HistoryView page={page} />
 }

@@ -1,10 +1,10 @@
 // Computes the build id from the files of a clone. `scripts/build-id.js` runs this file alone, so it may import only from Node.
 import { createHash } from "node:crypto"
-import { readdirSync, readFileSync } from "node:fs"
+import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 
 /** The code and its data. Stored traces count too, because `check` replays them. */
-const folders = ["properties", "spec", "src", "traces"]
+const folders = ["properties", "spec", "src", "tools", "traces"]
 
 /** A list of suffixes also leaves out the files of editors and of the operating system, which only some clones have. */
 const codeOrData = /\.(tsx?|yaml|json|tsv|txt|xml|properties)$/
@@ -16,7 +16,8 @@ const testCode = /\.test\.ts$|^properties\/suites\/|\/transcripts$/
  */
 export function hashSources(root: string): string {
   const hash = createHash("sha256")
-  for (const path of folders.flatMap((folder) => listSources(root, folder)).sort()) {
+  const present = folders.filter((folder) => existsSync(join(root, folder)))
+  for (const path of present.flatMap((folder) => listSources(root, folder)).sort()) {
     const text = readFileSync(join(root, path), "utf8").replaceAll("\r\n", "\n")
     hash.update(`${path}\0${text}\0`)
   }

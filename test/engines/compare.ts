@@ -1,3 +1,4 @@
+import { pathToFileURL } from "node:url"
 import { MessageChannel, receiveMessageOnPort } from "node:worker_threads"
 import { afterAll, expect } from "vitest"
 import { newSearchThreads } from "../../src/cli/process/search-threads.ts"
@@ -11,6 +12,7 @@ import {
   type RunCrew,
 } from "../../src/engine/index.ts"
 import type { System } from "../../src/formats/spec/system.ts"
+import { compiled } from "../setup/compiled.ts"
 
 interface Compared {
   readonly system: System
@@ -18,7 +20,7 @@ interface Compared {
   readonly properties: readonly Property<object>[]
 }
 
-const threads = newSearchThreads(1)
+const threads = newSearchThreads(pathToFileURL(compiled("src/cli/worker.ts")), 1)
 afterAll(() => threads.end())
 
 /**

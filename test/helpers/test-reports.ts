@@ -1,11 +1,11 @@
 import { formatJunit } from "../../src/cli/print/junit-report.ts"
 import { renderPage } from "../../src/cli/print/page-text.ts"
+import type { Report } from "../../src/report/report.ts"
+import type { StrictRule } from "../../tools/strict/core/rule.ts"
 import { toJunitInput } from "../../tools/test/cli/junit.ts"
 import { createTestPage } from "../../tools/test/cli/page.ts"
 import type { Divergence, TestReport } from "../../tools/test/report.ts"
 import { decideTest, type PhaseResults } from "../../tools/test/verdict.ts"
-import type { StrictRule } from "../../tools/strict/core/rule.ts"
-import type { Report } from "../../src/report/report.ts"
 
 const rule = (name: string, kind: StrictRule["kind"], says: string): StrictRule => ({
   name,
@@ -88,7 +88,7 @@ export function reportWith(changes: ReportChanges): TestReport {
   return { ...decideTest({ ...rest, divergences }, []), ...rest }
 }
 
-export const htmlOf = (report: TestReport): string => renderPage(createTestPage({ report }))
+export const htmlOf = (report: TestReport): string => renderPage(createTestPage({ report }), "test")
 
 export const xmlOf = (changes: ReportChanges): string =>
   formatJunit("quorate test", [toJunitInput({ report: reportWith(changes) })])

@@ -3,7 +3,7 @@ import { join, posix } from "node:path"
 import { expect, test } from "vitest"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { projectFiles } from "../helpers/project-files.ts"
-import { entryPoints, layers, tools } from "./table.ts"
+import { layers } from "./table.ts"
 
 type Import = readonly [from: string, to: string]
 
@@ -15,7 +15,7 @@ const importsIn = (path: string, text: string) =>
     ([, to = ""]): Import => [short(path), to.startsWith(".") ? short(posix.join(posix.dirname(path), to)) : to],
   )
 
-const imports = ["src", "properties", "examples"]
+const imports = ["src", "tools", "properties", "examples"]
   .flatMap((folder) => projectFiles(folder))
   .filter(({ path }) => /(?<!\.test)\.tsx?$|^examples.*\.ts$/.test(path))
   .flatMap(({ path, text }) => importsIn(path, text))
@@ -53,38 +53,31 @@ test.each([
   ["src/model/a.ts", 'import "./broker/index.ts"'],
   ["src/model/broker/a.ts", 'import type { A } from "../kraft/index.ts"'],
   ["src/model/zk-mode/a.ts", 'export * from "../zookeeper/state.ts"'],
-  ["tools/strict/a.ts", 'import {\n  a,\n} from "../../model/broker/index.ts"'],
-  ["src/oracle/history/a.ts", 'import "../strict/kafka/index.ts"'],
-  ["tools/wire/a.ts", 'const a = await import("../commands/survive/survive.ts")'],
+  ["tools/strict/a.ts", 'import {\n  a,\n} from "../../src/model/broker/index.ts"'],
+  ["src/oracle/history/a.ts", 'import "../../../tools/strict/kafka/index.ts"'],
+  ["src/cli/a.ts", 'const a = await import("../../tools/serve/cli/command.ts")'],
+  ["tools/wire/a.ts", 'const a = await import("../../src/commands/survive/survive.ts")'],
   ["src/commands/check/a.ts", 'import "../../cli/io.ts"'],
-  ["tools/chaos/a.ts", 'import "../../serve/server.ts"'],
+  ["tools/chaos/a.ts", 'import "../serve/server.ts"'],
   ["src/unlisted/a.ts", 'import "../engine/index.ts"'],
   ["examples/a/a.ts", 'import "../../src/index.ts"'],
 ])("%s cannot say %j", (path, text) => {
   expect(refused(importsIn(path, text))).toHaveLength(1)
 })
 
-const isOurs = (name: string) => name === "quorate" || rowsOf(`${name}/`).length > 0
-const isInCore = (path: string) =>
-  rowsOf(`${path}/`).length > 0 && ![...tools, ...entryPoints].some((part) => isIn(`${path}/`, part))
-
-/** A way from the core to another part has a step that leaves the core, however many parts it passes. */
-const leavingCore = (all: readonly Import[]) =>
-  all.filter(([from, to]) => isInCore(from) && isOurs(to) && !isInCore(to))
-
-test("the core imports only the core, and the table allows it nothing else", () => {
-  const allowed = layers.flatMap(([part, row]) => namesIn(row).map((name): Import => [part, name]))
-  expect(leavingCore([...imports, ...allowed])).toEqual([])
+test("no file of the core imports a tool, not even a test", () => {
+  const ofCore = ["src", "properties"]
+    .flatMap((folder) => projectFiles(folder))
+    .flatMap(({ path, text }) => importsIn(path, text))
+  expect(ofCore.length).toBeGreaterThan(7000)
+  expect(ofCore.filter(([, to]) => isIn(to, "tools"))).toEqual([])
 })
 
-test.each<Import>([
-  ["adapters", "commands/real-replay"],
-  ["driver/served/a.ts", "serve/index.ts"],
-  ["model/kraft", "cli"],
-  ["library", "commands/chaos"],
-  ["properties/kafka/a.ts", "quorate"],
-])("%s leaves the core with %s", (...step) => {
-  expect(leavingCore([step])).toEqual([step])
+test("the model and the driver of a served cluster know no sockets", () => {
+  const inner = ["tools/serve/model", "tools/serve/driver"]
+  const isOutside = (to: string) =>
+    ["tools", "node"].some((part) => isIn(to, part)) && !inner.some((part) => isIn(to, part))
+  expect(imports.filter(([from, to]) => inner.some((part) => isIn(from, part)) && isOutside(to))).toEqual([])
 })
 
 test("the diagram in layers.md shows each folder above those that it imports", () => {
@@ -95,7 +88,7 @@ test("the diagram in layers.md shows each folder above those that it imports", (
   const lineOf = (path: string) =>
     lines.findIndex((line) => namesIn(line.replace(/[A-Z].*/, "")).includes(folderOf(path)))
   const code = projectFiles("src").filter(({ path }) => !path.endsWith(".md"))
-  const folders = [...new Set(code.map(({ path }) => folderOf(short(path)))), "properties"]
+  const folders = [...new Set(code.map(({ path }) => folderOf(short(path)))), "properties", "tools"]
   expect(folders.filter((folder) => lineOf(folder) < 0)).toEqual([])
   const between = imports.filter(([from, to]) => folderOf(from) !== folderOf(to) && folders.includes(folderOf(to)))
   expect(between.filter(([from, to]) => lineOf(from) >= lineOf(to))).toEqual([])
@@ -110,7 +103,7 @@ function inCycles(all: readonly Import[]): readonly Import[] {
 }
 
 // The linter rejects cycles everywhere, but lets those of types pass.
-test.each(["engine", "driver", "commands/check", "cli/check", "commands/chaos", "cli/chaos", "adapters"])(
+test.each(["engine", "driver", "commands/check", "cli/check", "tools/chaos", "adapters"])(
   "no files of %s import each other's types",
   (part) => {
     const inside = imports.filter((ends) => ends.every((path) => isIn(path, part)))

@@ -6,8 +6,8 @@
 export const layers: readonly (readonly [part: string, mayImport: string, holds: string])[] = [
   [
     "support",
-    "node yaml zod @exodus/bytes properties-file fastest-levenshtein",
-    "Errors, text, encodings, and YAML with positions",
+    "node yaml zod @exodus/bytes properties-file fastest-levenshtein cross-spawn",
+    "Errors, text, encodings, YAML with positions, and process groups",
   ],
   [
     "engine",
@@ -36,11 +36,6 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
     "model/compaction",
     "model/broker model/network model/transactions",
     "The log cleaner, and a partition with keys and gaps",
-  ],
-  [
-    "model/served",
-    "model/compaction model/broker model/transactions model/kraft model/groups",
-    "A KRaft cluster whose clients are outside the model",
   ],
   [
     "model/reduction",
@@ -74,7 +69,6 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
     "What clients may see. **It imports no rule of the Kafka model**, because each checks the other. It shares ZooKeeper's data tree",
   ],
   ["oracle/history", "formats/stored report node pako @exodus/bytes", "The oracle of `judge`: histories with faults"],
-  ["oracle/strict", "node:util", "The oracle of `test`: the responses of a healthy server"],
   ["search", "engine formats report support", "The search of `check`: strategies, coverage, known bugs and shrinking"],
   [
     "properties",
@@ -85,16 +79,11 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   [
     "driver",
     "engine model properties formats/spec support",
-    "Applies a step to a model, lets it settle, and compares it with a recording",
-  ],
-  [
-    "wire",
-    "support node node-forge cross-spawn crc-32",
-    "The protocols, the types of Kafka's settings, the recording client, and the listener, relay, port allocator, process groups and orphan guard",
+    "Applies a step to a model, lets it settle, and drives it as a client drives a real cluster",
   ],
   [
     "deployment",
-    "driver/release driver/release-facts model formats/spec wire/kafka/settings support node yaml zod unbash",
+    "driver/release driver/release-facts model formats/spec support node yaml zod unbash",
     "Reads a real cluster from its files, such as `server.properties`, Compose and Kubernetes, and configures a model with it",
   ],
   [
@@ -113,7 +102,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
     "The oracle for other implementations: `test --adapter`",
   ],
   ["adapters/protocol", "immer", "What an adapter and Quorate say to each other, and the names of the rules"],
-  ["adapters/connect", "adapters/protocol wire", "Calls an adapter, in this process or in another"],
+  ["adapters/connect", "adapters/protocol", "Calls an adapter, in this process or in another"],
   ["adapters/judge", "adapters/protocol", "The safety rules of a replicated log, and Raft's own invariants"],
   ["adapters/result", "adapters/protocol", "What a run returns, with either kind of adapter"],
   [
@@ -151,12 +140,6 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
     "formats/stored formats/migrations/adapter-run adapters/protocol adapters/connect adapters/result adapters/cluster adapters/nodes",
     "A whole check: its runs, known failures, shrinking and the report",
   ],
-  ["real-servers", "wire support node", "Downloads real releases, and starts them"],
-  [
-    "serve",
-    "deployment driver model wire support node zod re2js",
-    "Gives the model sockets, bytes and a clock. It imports no oracle",
-  ],
   [
     "commands",
     "engine support node yaml zod fast-check",
@@ -166,18 +149,10 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["commands/check", "commands/replay formats incidents report search", "Engines, known bugs, goals and shards"],
   ["commands/bugs", "formats minisearch stemmer", "Finds and reproduces known bugs, and compares releases"],
   ["commands/knockout", "formats", "Disables one rule at a time"],
-  ["commands/survive", "deployment driver model formats report wire", "Tries the failures of a cluster"],
-  ["commands/real-replay", "driver model formats real-servers wire", "The files of recordings, and `replay --real`"],
-  ["commands/test", "formats/stored oracle report wire", "Tests a running server"],
-  [
-    "commands/chaos",
-    "formats/stored formats/migrations/chaos report serve/index serve/plan real-servers wire",
-    "Runs an application under random faults",
-  ],
-  ["commands/vectors", "formats/stored oracle/strict model/zookeeper/data", "Writes test vectors"],
+  ["commands/survive", "deployment driver model formats report", "Tries the failures of a cluster"],
   [
     "page",
-    "commands/replay commands/test engine formats incidents oracle properties report support preact preact-render-to-string zod",
+    "commands/replay engine formats incidents oracle properties report support preact preact-render-to-string zod",
     "The page of `--html`",
   ],
   [
@@ -187,29 +162,68 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ],
   [
     "index",
-    "adapters commands engine formats incidents library model oracle properties search serve support",
-    "The library",
+    "adapters commands engine formats incidents library model oracle properties search support",
+    "The library of the core",
   ],
   [
     "cli",
-    "adapters change-plans commands deployment driver/instance engine formats incidents index library/load-bundle model oracle page properties report search serve real-servers support wire node yaml jiti sarif",
+    "adapters change-plans commands deployment engine formats incidents index library/load-bundle model oracle page properties report search support node yaml jiti",
     "Parses, prints and exits",
   ],
+  [
+    "tools/wire",
+    "support node node-forge crc-32",
+    "The protocols, the recording client, and the listener, relay and port allocator",
+  ],
+  ["tools/real-servers", "tools/wire support node", "Downloads real releases, and starts them"],
+  [
+    "tools/strict",
+    "support model/zookeeper/data model/zookeeper/messages fast-check node:util",
+    "The oracle of `test`: the responses of a healthy server. Like `oracle`, it imports no rule of the Kafka model",
+  ],
+  [
+    "tools/serve",
+    "deployment driver engine formats/spec model tools/wire support node zod re2js immer",
+    "Gives the model sockets, bytes and a clock. It imports no oracle",
+  ],
+  ["tools/serve/cli", "cli", "`quorate serve`"],
+  [
+    "tools/chaos",
+    "engine formats/stored formats/migrations/chaos report tools/serve/index tools/serve/plan tools/real-servers tools/wire support node zod fast-check",
+    "Runs an application under random faults",
+  ],
+  ["tools/chaos/page", "page", "Its page"],
+  ["tools/chaos/cli", "cli tools/chaos/page tools/serve", "`quorate chaos`"],
+  [
+    "tools/survive",
+    "commands/survive deployment driver engine formats tools/wire support",
+    "Reads a running cluster, and turns a timeline into a trace",
+  ],
+  ["tools/survive/page", "page", "Its page"],
+  ["tools/survive/cli", "cli page tools/survive/page node yaml sarif", "`quorate survive`"],
+  [
+    "tools/real",
+    "driver engine formats model tools/real-servers tools/wire support node zod",
+    "Reproduces a trace on real servers, and compares recordings with the model",
+  ],
+  ["tools/real/cli", "cli commands/replay incidents report", "`quorate replay --real`"],
+  [
+    "tools/test",
+    "engine formats/stored oracle/history report tools/strict tools/wire support node yaml zod fast-check",
+    "Tests a running server",
+  ],
+  ["tools/test/page", "page", "Its page"],
+  ["tools/test/cli", "cli formats/spec tools/test/page", "`quorate test URL`"],
+  ["tools/vectors", "engine formats/stored oracle/history tools/strict support", "Writes test vectors"],
+  ["tools/vectors/cli", "cli", "`quorate vectors`"],
+  ["tools/index", "index tools/chaos tools/serve/index tools/survive tools/test", "The library"],
+  [
+    "tools/commands",
+    "cli tools/chaos/cli tools/real/cli tools/serve/cli tools/survive/cli tools/test/cli tools/vectors/cli",
+    "The table of commands",
+  ],
+  ["tools/worker", "cli tools/commands tools/index", "The entry of each thread"],
+  ["tools/bin", "cli tools/commands", "The executable"],
   ["examples", "quorate vitest kafkajs fast-check", "They import only what a user can"],
   ["examples/kafka-raft", "node cross-spawn", "Builds the adapter for Kafka's Raft, from within the installed package"],
 ]
-
-/** The tools on top of the core. Only the entry points may import them, besides other tools. */
-export const tools: readonly string[] = [
-  "oracle/strict",
-  "real-servers",
-  "serve",
-  "commands/survive",
-  "commands/real-replay",
-  "commands/test",
-  "commands/chaos",
-  "commands/vectors",
-]
-
-/** These offer the core and the tools to a user, or use the package as a user does. */
-export const entryPoints: readonly string[] = ["page", "cli", "index", "examples", "properties/suites"]

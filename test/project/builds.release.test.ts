@@ -30,9 +30,9 @@ function outputOf(command: string, program = bundledCommand()): readonly unknown
 
 test("Node runs the sources, in a thread too", () => {
   const command = "judge examples/lost-record.ndjson --json"
-  expect(outputOf(command, "src/cli/bin.ts")).toEqual(outputOf(command))
+  expect(outputOf(command, "tools/bin.ts")).toEqual(outputOf(command))
 })
 
 test.each(commands)("the built program prints the same as the single modules: %s", (command) => {
-  expect(outputOf(command)).toEqual(outputOf(command, compiled("src/cli/bin.ts")))
+  expect(outputOf(command)).toEqual(outputOf(command, compiled("tools/bin.ts")))
 })

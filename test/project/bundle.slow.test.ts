@@ -50,7 +50,7 @@ function modulesOf(entry: string, imports: RegExp): readonly string[] {
   for (const file of loaded) {
     const text = readFileSync(file, "utf8")
     for (const [, path = ""] of text.matchAll(imports)) loaded.add(join(dirname(file), path))
-    modules.push(...(text.match(/(?<=^\/\/ )src\/\S+\.ts$/gm) ?? []))
+    modules.push(...(text.match(/(?<=^\/\/ )(?:src|tools)\/\S+\.ts$/gm) ?? []))
   }
   return modules
 }
@@ -58,9 +58,7 @@ function modulesOf(entry: string, imports: RegExp): readonly string[] {
 const atOnce = /^(?:import|(?:import .*|export .*|\}) from) "(\.[^"]+)";$/gm
 const everNeeded = /\b(?:import[ (]|from )"(\.[^"]+)"/g
 const talksToServers = (module: string): boolean =>
-  /^src\/(wire\/(?!url|kafka\/settings\/)|real-servers\/|commands\/(lockstep\/real\/|test\/(run\/|kafka\/|zookeeper\/|.*\bworkload\b)))/.test(
-    module,
-  )
+  /^tools\/(wire\/(?!url)|real-servers\/|real\/cluster\/|test\/(run\/|kafka\/|zookeeper\/|.*\bworkload\b))/.test(module)
 
 test("the command loads the wire layer only when it talks to a server", () => {
   const entry = "src/cli/worker.js"
@@ -74,6 +72,11 @@ const chunkOf = (module: string): string =>
   files().find(
     (file) => file.endsWith(".js") && readFileSync(join(folder, file), "utf8").includes(`\n// ${module}\n`),
   ) ?? expect.fail(`no file has ${module}`)
+
+test("no command loads a tool before it is used", () => {
+  const ofTools = modulesOf("src/cli/worker.js", atOnce).filter((module) => module.startsWith("tools/"))
+  expect(ofTools.toSorted()).toEqual(["tools/commands.ts", "tools/worker.ts"])
+})
 
 test("quorate test loads the model of a cluster only for --adapter", () => {
   const ofKraft = (module: string): boolean => module.startsWith("src/model/kraft/")

@@ -211,7 +211,7 @@ describe("installed from npm pack, where there is nothing else", () => {
     const files = readdirSync(installed, { recursive: true, encoding: "utf8" }).map((path) =>
       path.replaceAll("\\", "/"),
     )
-    const needed = ["dist/src/index.js", "dist/src/index.d.ts", "dist/src/cli/bin.js", "dist/src/cli/worker.js"]
+    const needed = ["dist/index.js", "dist/index.d.ts", "dist/src/cli/bin.js", "dist/src/cli/worker.js"]
     const data = ["spec/scenarios/default.yaml", "spec/rules/quorum.yaml", "LICENSE", "README.md", "package.json"]
     expect(files).toEqual(expect.arrayContaining([...needed, ...data]))
     // The models come as source, because docs/guides/replication.md links to them.
@@ -219,7 +219,7 @@ describe("installed from npm pack, where there is nothing else", () => {
     expect(files.filter((path) => unwanted.test(path))).toEqual([])
     const built = files.filter((path) => path.startsWith("dist/") && statSync(join(installed, path)).isFile())
     expect(built.filter((path) => !/\.(c?js|d\.ts|json)$/.test(path))).toEqual([])
-    const scripts = built.filter((path) => /\.c?js$/.test(path) && path !== "dist/page/browser.js")
+    const scripts = built.filter((path) => /\.c?js$/.test(path) && !path.endsWith("/browser.js"))
     const evaluatesText = /\b(new Function|new Script|eval|runIn(This)?Context)\(/
     // No code runs text. The library's copy of zod compiles its parsers through an alias of Function.
     const modules = scripts.flatMap((path) =>

@@ -5,7 +5,7 @@ import { expect, test } from "vitest"
 import { projectFiles } from "../helpers/project-files.ts"
 
 test("each transcript that a test names exists, and there is no other", () => {
-  const files = ["src", "test"].flatMap((folder) => projectFiles(folder))
+  const files = ["src", "tools", "test"].flatMap((folder) => projectFiles(folder))
   const named = files
     .filter(({ path }) => path.endsWith(".test.ts"))
     .flatMap(({ path, text }) =>

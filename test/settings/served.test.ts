@@ -1,11 +1,11 @@
 // A served cluster has a clock and bytes, so it uses more settings than the model. Where the question is the same, it follows the table.
 
 import { expect, test } from "vitest"
+import { loadTable } from "../../src/deployment/kafka-settings/catalogue.ts"
 import { kafkaSettings, type SettingRow } from "../../src/model/broker/known-settings/table.ts"
 import { createPlan } from "../../tools/serve/plan.ts"
 import { isBrokerSetting } from "../../tools/serve/settings/initial.ts"
 import { effectiveSettings } from "../../tools/serve/settings.ts"
-import { loadTable } from "../../src/deployment/kafka-settings/catalogue.ts"
 
 const rowOf = (name: string): SettingRow | undefined =>
   kafkaSettings.find((row) => (row.name.endsWith("*") ? name.startsWith(row.name.slice(0, -1)) : row.name === name))

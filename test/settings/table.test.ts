@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { kafkaSettings, topicSettings } from "../../src/model/broker/known-settings/table.ts"
 import { loadTable } from "../../src/deployment/kafka-settings/catalogue.ts"
+import { kafkaSettings, topicSettings } from "../../src/model/broker/known-settings/table.ts"
 import { interpretOne } from "../helpers/survive/operator-files.ts"
 
 test.each([

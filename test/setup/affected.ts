@@ -19,7 +19,7 @@ const anyFile = "*"
 
 /** What a module uses without importing it. */
 const hiddenInputs: Readonly<Record<string, readonly string[]>> = {
-  "scripts/bundled-command.ts": ["scripts/bundle.js"],
+  "scripts/bundled-command.ts": ["scripts/bundle.js", "tools/bin.ts", "tools/worker.ts"],
   "test/helpers/project-files.ts": [anyFile],
 }
 
@@ -33,7 +33,7 @@ function listInputs(file: ProjectFile): readonly string[] {
   const named = (code.match(/(?<=")[\w./-]+\.(tsx?|js)(?=")/g) ?? []).map((name) =>
     name.startsWith(".") ? posix.join(posix.dirname(path), name) : name,
   )
-  const library = code.includes(' from "quorate"') ? ["src/index.ts"] : []
+  const library = code.includes(' from "quorate"') ? ["tools/index.ts"] : []
   const readsPages = (isTest(file) || path.startsWith("scripts/")) && /\.md\b/.test(code)
   return [...named, ...library, ...(readsPages ? [anyPage] : []), ...(hiddenInputs[path] ?? [])]
 }

@@ -6,12 +6,12 @@ import { fileURLToPath, pathToFileURL } from "node:url"
 import { transform } from "esbuild"
 import type { Plugin } from "vitest/config"
 import type { TestProject } from "vitest/node"
-import { compiled, compiledFolder } from "./compiled.ts"
+import { compiled, compiledFolder, hasTools } from "./compiled.ts"
 
 const self = fileURLToPath(import.meta.url)
 const root = dirname(compiledFolder)
-const folders = ["src", "properties", "conformance", "examples", "scripts", "test"]
-const library = "src/index.ts"
+const folders = ["src", ...(hasTools ? ["tools"] : []), "properties", "conformance", "examples", "scripts", "test"]
+const library = hasTools ? "tools/index.ts" : "src/index.ts"
 
 const isTestFile = (path: string): boolean => path.endsWith(".test.ts")
 

@@ -17,7 +17,7 @@ export interface Suite {
   readonly globalSetup?: string
 }
 
-const folders = "{src,properties,conformance,examples,test}"
+const folders = "{src,tools,properties,conformance,examples,test}"
 
 const realServers = { filesAtOnce: "one", globalSetup: "conformance/servers/class-archives.ts" } as const
 const sharedBroker = { filesAtOnce: "one", globalSetup: "conformance/servers/shared-broker.ts" } as const
@@ -47,7 +47,7 @@ export const suites: readonly Suite[] = [
   release("versions", ["test/corpus/**"]),
   release("engines", ["{src/engine,test/engines}/**"]),
   release("properties", ["properties/**"]),
-  release("commands", ["{src,examples}/**"]),
+  release("commands", ["{src,tools,examples}/**"]),
   release("scenarios", ["test/**"]),
   release("steps", ["conformance/steps/**"]),
   release("clients", ["conformance/{chaos,clients}/**"], { filesAtOnce: "one" }),

@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
-import { posixTest } from "../../test/helpers/posix.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
+import { posixTest } from "../../test/helpers/posix.ts"
 import { cacheFolder, ensureJars } from "./jars.ts"
 import { checkMachine } from "./java.ts"
 

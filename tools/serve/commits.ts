@@ -1,8 +1,8 @@
 import type { PartitionName } from "../../src/model/broker/ids.ts"
 import type { GroupOffsetCommit } from "../../src/model/groups/coordinator/requests.ts"
-import type { ServedOffsetCommit } from "./model/group-shard.ts"
 import type { KafkaResponses } from "../wire/kafka/messages.ts"
 import { type ApiRequest, type BrokerRequestContext, type ServedErrorName, toErrorCode } from "./api.ts"
+import type { ServedOffsetCommit } from "./model/group-shard.ts"
 import { topicsToChange } from "./offset-topics.ts"
 
 type Request = Pick<

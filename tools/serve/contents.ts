@@ -9,13 +9,13 @@ import {
   type GroupMetadata,
   groupState,
 } from "../../src/model/groups/coordinator/group.ts"
-import { stableEndOf, transactionIndexOf } from "./model/transaction-index.ts"
 import { offsetsLog } from "../../src/model/transactions/entries.ts"
 import { QuorateError } from "../../src/support/errors.ts"
 import { formatSuggestion } from "../../src/support/nearest.ts"
 import { readBatches, withoutAborted } from "../wire/kafka/records.ts"
 import { expectedCoordinator } from "./automatic-topics.ts"
 import { decodeAssignment } from "./consumer-codec.ts"
+import { stableEndOf, transactionIndexOf } from "./model/transaction-index.ts"
 import type { ClusterServer } from "./server.ts"
 import { type ServedTopic, topicsAt } from "./topic-index.ts"
 import { isInternal } from "./topics.ts"

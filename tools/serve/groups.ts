@@ -7,11 +7,11 @@ import type { GroupMetadata } from "../../src/model/groups/coordinator/group.ts"
 import type { GroupContext } from "../../src/model/groups/coordinator/operation.ts"
 import type { GroupInput, GroupResponse } from "../../src/model/groups/coordinator/requests.ts"
 import { renewsSession } from "../../src/model/groups/coordinator/timers.ts"
-import type { ServedOffsetCommit } from "./model/group-shard.ts"
 import type { KafkaResponses } from "../wire/kafka/messages.ts"
 import type { BrokerRequestContext } from "./api.ts"
 import { groupByTopic } from "./consumer-codec.ts"
 import { endDueJoinPhase, restartTimer } from "./group-timers.ts"
+import type { ServedOffsetCommit } from "./model/group-shard.ts"
 import { topicsAt } from "./topic-index.ts"
 
 /** `offsets.commit.timeout.ms`, which limits each write of the group coordinator. */

@@ -1,10 +1,10 @@
 import { batchesRetained } from "../../src/model/broker/decisions/producer-state.ts"
 import { isGap } from "../../src/model/broker/replica/gaps.ts"
 import type { Replica } from "../../src/model/broker/replica/state.ts"
-import { directoryOf } from "./model/log-cleaner.ts"
 import { cached } from "../../src/support/collections.ts"
 import { batchLayout } from "../wire/kafka/records/produced.ts"
 import { readBatches } from "../wire/kafka/records.ts"
+import { directoryOf } from "./model/log-cleaner.ts"
 import type { BatchStore } from "./store.ts"
 
 /* The model has no timestamps, so they are read from the stored batches. */

@@ -1,10 +1,10 @@
 import { randomUUID } from "node:crypto"
-import { ServedDriver } from "./driver/served-driver.ts"
 import type { PartitionName } from "../../src/model/broker/ids.ts"
-import type { ServedRules } from "./model/cluster.ts"
 import type { TransactionalId } from "../../src/model/transactions/entries.ts"
 import { consumerCodec } from "./consumer-codec.ts"
+import { ServedDriver } from "./driver/served-driver.ts"
 import { ServerHost } from "./host.ts"
+import type { ServedRules } from "./model/cluster.ts"
 import type { BrokerSetting, ServedSettings } from "./settings.ts"
 import { BatchStore } from "./store.ts"
 

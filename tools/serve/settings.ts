@@ -1,6 +1,5 @@
 // The settings of a served cluster's brokers, topics and groups, and the lookup of their effective values.
 
-import { cached } from "../../src/support/collections.ts"
 import {
   familyOf,
   loadCatalogue,
@@ -8,6 +7,7 @@ import {
   type SettingDefinition,
   type SettingScope,
 } from "../../src/deployment/kafka-settings/catalogue.ts"
+import { cached } from "../../src/support/collections.ts"
 import type { MinorReleaseNumber } from "./releases.ts"
 
 /** The broker settings that have an effect. All others are only checked, stored and described. */

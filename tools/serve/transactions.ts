@@ -1,7 +1,6 @@
 // What the handlers of transactional requests share: the calls to the model's coordinator and leaders, and the
 // differences between protocol versions.
 
-import type { TransactionCallResult } from "./driver/transaction-calls.ts"
 import type { Replica } from "../../src/model/broker/replica/state.ts"
 import type {
   ProducerIdAndEpoch,
@@ -13,6 +12,7 @@ import { transactionLog } from "../../src/model/transactions/entries.ts"
 import type { CoordinatorRequest, TxnProduce } from "../../src/model/transactions/requests.ts"
 import { firstProtocol } from "../wire/kafka/apis/transactions.ts"
 import type { BrokerRequestContext, ServedErrorName } from "./api.ts"
+import type { TransactionCallResult } from "./driver/transaction-calls.ts"
 import { releaseOf } from "./releases.ts"
 import { type ClusterServer, modelId } from "./server.ts"
 

@@ -3,15 +3,14 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
-import { lawRuns } from "../../test/helpers/incidents.ts"
-import {
-  combined,
-  compose,
-  described,
-  kraftNodes,
-  withZooKeeper,
-} from "../../test/helpers/survive/operator-files.ts"
-import { fileIn, quorate, toyRoot } from "../../test/helpers/toy-io.ts"
+import { runFailureCases } from "../../src/commands/survive/failure-cases.ts"
+import { type ClusterFailure, failServers, failureOf, returnWithoutDisk } from "../../src/commands/survive/failures.ts"
+import type { SurviveOptions } from "../../src/commands/survive/options.ts"
+import { groupPartitions } from "../../src/commands/survive/placements.ts"
+import { type PartitionOutcome, worstOf } from "../../src/commands/survive/runs/outcome.ts"
+import type { SurvivalEvent } from "../../src/commands/survive/runs/timeline-event.ts"
+import { analyzeInputs } from "../../src/commands/survive/survive.ts"
+import { listCheckedVerdicts } from "../../src/commands/survive/verdict.ts"
 import { resolveClusterKey } from "../../src/deployment/index.ts"
 import type { InterpretedCluster } from "../../src/deployment/interpret/interpret.ts"
 import { type ClusterLayout, type ClusterTopic, type LayoutServer, nameOf } from "../../src/deployment/layout.ts"
@@ -20,15 +19,10 @@ import { loadIncident } from "../../src/incidents/load.ts"
 import { upTo } from "../../src/model/up-to.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { createDocument } from "../../src/support/yaml/document.ts"
-import { runFailureCases } from "../../src/commands/survive/failure-cases.ts"
-import { type ClusterFailure, failServers, failureOf, returnWithoutDisk } from "../../src/commands/survive/failures.ts"
-import type { SurviveOptions } from "../../src/commands/survive/options.ts"
-import { groupPartitions } from "../../src/commands/survive/placements.ts"
-import { type PartitionOutcome, worstOf } from "../../src/commands/survive/runs/outcome.ts"
-import type { SurvivalEvent } from "../../src/commands/survive/runs/timeline-event.ts"
-import { analyzeInputs } from "../../src/commands/survive/survive.ts"
+import { lawRuns } from "../../test/helpers/incidents.ts"
+import { combined, compose, described, kraftNodes, withZooKeeper } from "../../test/helpers/survive/operator-files.ts"
+import { fileIn, quorate, toyRoot } from "../../test/helpers/toy-io.ts"
 import { chooseCommand, timelineToIncident } from "./timeline-trace.ts"
-import { listCheckedVerdicts } from "../../src/commands/survive/verdict.ts"
 
 const root = toyRoot()
 let count = 0

@@ -1,6 +1,11 @@
-import { throwPrintable } from "../../src/deployment/read-clusters.ts"
 import { checkLiveOptions, type LiveOptions } from "../../src/commands/survive/options.ts"
-import { analyzeInputs, buildReport, type ClusterAnalysis, type SurviveReport } from "../../src/commands/survive/survive.ts"
+import {
+  analyzeInputs,
+  buildReport,
+  type ClusterAnalysis,
+  type SurviveReport,
+} from "../../src/commands/survive/survive.ts"
+import { throwPrintable } from "../../src/deployment/read-clusters.ts"
 
 /**
  * Like `survive`, for a running cluster at `kafka://HOST:PORT`. It sends only read-only requests.

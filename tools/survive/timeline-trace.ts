@@ -1,12 +1,12 @@
 // Turns a timeline of `survive` into a trace or an incident, which `replay` can show or run on real servers.
 
+import type { RetracedRun, SurvivalEvent } from "../../src/commands/survive/runs/timeline-event.ts"
 import { findBuiltInSystem } from "../../src/driver/release.ts"
 import { takeEnabledSteps } from "../../src/engine/walk.ts"
 import { propertiesByName } from "../../src/formats/spec/system.ts"
 import { chooseBaseline } from "../../src/formats/trace/baseline.ts"
 import { judgeTrace } from "../../src/formats/trace/judge.ts"
 import type { TraceData } from "../../src/formats/trace/trace.ts"
-import type { RetracedRun, SurvivalEvent } from "../../src/commands/survive/runs/timeline-event.ts"
 
 /**
  * What the model calls each ending of a timeline. The first property or allowed outcome that the steps show names the

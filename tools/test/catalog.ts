@@ -1,12 +1,12 @@
 // Lists the features and rules that `quorate test` checks for each system, without connecting to a server.
 
+import { QuorateError } from "../../src/support/errors.ts"
+import { formatSuggestion } from "../../src/support/nearest.ts"
 import type { StrictFeature, StrictModel } from "../strict/core/feature.ts"
 import { protocolRules, surplusRules } from "../strict/core/protocol.ts"
 import type { StrictRule } from "../strict/core/rule.ts"
 import { kafkaModel } from "../strict/kafka/index.ts"
 import { zooKeeperModel } from "../strict/zookeeper/index.ts"
-import { QuorateError } from "../../src/support/errors.ts"
-import { formatSuggestion } from "../../src/support/nearest.ts"
 import type { ServerUrl } from "../wire/url.ts"
 import { kafkaLiveProperties } from "./concurrent/kafka/properties.ts"
 import { concurrency, type LiveProperties, listLiveRules } from "./concurrent/properties.ts"

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from "vitest"
 import type { FakeServerBug } from "../../test/helpers/fake-zookeeper/flaws.ts"
 import { startFakeZooKeeper } from "../../test/helpers/fake-zookeeper/index.ts"
-import { assertServer, type TestOptions, testServer } from "../../src/index.ts"
+import { assertServer, type TestOptions, testServer } from "../index.ts"
 
 async function urlOf(flaw?: FakeServerBug): Promise<string> {
   const server = await startFakeZooKeeper(flaw)

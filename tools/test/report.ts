@@ -1,8 +1,8 @@
 // The types of a test's report, as the library returns it and `--json` prints it.
 
+import type { Finding, Report } from "../../src/report/report.ts"
 import type { CommandCall } from "../strict/core/feature.ts"
 import type { StrictRule } from "../strict/core/rule.ts"
-import type { Finding, Report } from "../../src/report/report.ts"
 
 /** A rule, and how many responses were compared with it and violated it. Shrinking does not count. */
 export interface RuleResult extends StrictRule {

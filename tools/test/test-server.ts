@@ -1,9 +1,9 @@
 // Runs a whole test: connects, runs both phases, removes what they have created, and builds the report.
 
 import { randomBytes } from "node:crypto"
-import type { StrictModel } from "../strict/core/feature.ts"
 import { QuorateError } from "../../src/support/errors.ts"
 import { formatSuggestion } from "../../src/support/nearest.ts"
+import type { StrictModel } from "../strict/core/feature.ts"
 import { readAccess } from "../wire/client-properties/read-access.ts"
 import type { Address } from "../wire/dial.ts"
 import { parseUrl } from "../wire/url.ts"

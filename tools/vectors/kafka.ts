@@ -1,6 +1,9 @@
 // Generates Kafka's test vectors for `quorate vectors`. The responses come from the strict model, with which `quorate
 // test` checks a live server. Its operations are generators that yield requests, and `simulate` answers those from the
 // model itself, without a server.
+
+import { invariant } from "../../src/support/errors.ts"
+import { newRandom } from "../../src/support/seeded-random.ts"
 import type { ExchangeSteps } from "../strict/core/exchange.ts"
 import { type SimulatedExchange, simulate, simulateToEnd } from "../strict/core/simulate.ts"
 import { kafkaModel } from "../strict/kafka/index.ts"
@@ -11,9 +14,7 @@ import type { StrictProduceRequest } from "../strict/kafka/operations/logs.ts"
 import { resend } from "../strict/kafka/producers/resending.ts"
 import { type IdempotentWriter, writeNext } from "../strict/kafka/producers/sequences.ts"
 import { newRecords, partitionAt } from "../strict/kafka/state.ts"
-import { invariant } from "../../src/support/errors.ts"
 import type { RequestVector, TestVector, VectorOptions } from "./vector.ts"
-import { newRandom } from "./vector.ts"
 
 /**
  * Requests to two empty partitions, one after another, with the responses of the strict model. Records are sent with acks=all, so

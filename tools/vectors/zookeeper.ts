@@ -2,6 +2,8 @@
 // `quorate test` checks a live server. Its operations are generators that yield requests, and `simulate` answers those
 // from the model itself, without a server.
 import { toCanonicalJson } from "../../src/engine/data.ts"
+import { drawRequest } from "../../src/oracle/history/zookeeper/random-requests.ts"
+import { newRandom } from "../../src/support/seeded-random.ts"
 import type { ExchangeSteps } from "../strict/core/exchange.ts"
 import type { ExchangeFields } from "../strict/core/pattern.ts"
 import { type SimulatedExchange, simulate, simulateToEnd } from "../strict/core/simulate.ts"
@@ -12,8 +14,6 @@ import { ensureSession } from "../strict/zookeeper/sessions.ts"
 import type { StrictZooKeeperState } from "../strict/zookeeper/state.ts"
 import { write } from "../strict/zookeeper/writes.ts"
 import type { TestVector, VectorOptions, VectorResponse } from "./vector.ts"
-import { newRandom } from "./vector.ts"
-import { drawRequest } from "./zookeeper-requests.ts"
 
 const paths = ["/a", "/b", "/a/x"]
 const clients = [0, 1]

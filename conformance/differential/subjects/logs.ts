@@ -1,6 +1,6 @@
 import fc from "fast-check"
-import { oneOf } from "../../../tools/strict/core/feature.ts"
 import type { ServerProperties } from "../../../tools/real-servers/server-processes.ts"
+import { oneOf } from "../../../tools/strict/core/feature.ts"
 import { uuid } from "../../../tools/wire/kafka/fields.ts"
 import type { RequestVersionLimits, ServerPair } from "../pair.ts"
 import { mostly, step } from "../subject.ts"

@@ -1,3 +1,5 @@
+import type { ServerEvent } from "../../../src/driver/instance/recording.ts"
+import type { Chance } from "../../../src/engine/index.ts"
 import {
   hasQuorum,
   type ServerStatus,
@@ -5,8 +7,6 @@ import {
   upOf,
   whyUnrunnable,
 } from "../../../tools/real/cluster/runnable.ts"
-import type { ServerEvent } from "../../../src/driver/instance/recording.ts"
-import type { Chance } from "../../../src/engine/index.ts"
 import { pickWeighted } from "../chance.ts"
 
 /** The event for each server of a role that has a status. */

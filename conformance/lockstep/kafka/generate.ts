@@ -1,7 +1,7 @@
-import { hasQuorum, statusesAfter, upOf } from "../../../tools/real/cluster/runnable.ts"
 import type { ClusterShape, LockstepMove, RecordedRound, TopicRequest } from "../../../src/driver/instance/recording.ts"
 import type { Chance } from "../../../src/engine/index.ts"
 import { upTo } from "../../../src/model/up-to.ts"
+import { hasQuorum, statusesAfter, upOf } from "../../../tools/real/cluster/runnable.ts"
 import type { EpisodeSize } from "../subject.ts"
 import { generateCut, generateSplitWrite } from "./generate-partitions.ts"
 import { generateCreation, generateRequest } from "./generate-requests.ts"

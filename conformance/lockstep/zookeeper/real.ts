@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { sameData } from "../../../src/engine/data.ts"
+import { invariant } from "../../../src/support/errors.ts"
 import { startupPolling, waitFor } from "../../../tools/real-servers/waiting.ts"
 import { ZooKeeperEnsemble } from "../../../tools/real-servers/zookeeper-ensemble.ts"
 import {
@@ -8,7 +9,6 @@ import {
   type RealZooKeeperServer,
   zookeeperName,
 } from "../../../tools/real-servers/zookeeper-server.ts"
-import { invariant } from "../../../src/support/errors.ts"
 import { asConnectionError, ConnectionError } from "../../../tools/wire/connection-error.ts"
 import { newSessionCredentials, ZooKeeperConnection } from "../../../tools/wire/zookeeper/connection.ts"
 import type { ZooKeeperWireOperation } from "../../../tools/wire/zookeeper/operations.ts"

@@ -1,5 +1,5 @@
 import { z } from "zod"
-import { readHead, readLines } from "../../../tools/real/recording/read.ts"
+import { readHead, readLines } from "../../../src/formats/stored/recording-lines.ts"
 
 const format = "quorate-zookeeper-tape/1"
 export const ensembleRelease = "zookeeper-3.9.4"

@@ -7,8 +7,8 @@ import { parse } from "yaml"
 import * as z from "zod"
 import { jdkProgram } from "../../../examples/kafka-raft/tools.ts"
 import { versionSchema } from "../../../src/formats/spec/versions.ts"
-import { ensureJars } from "../../../tools/real-servers/jars.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
+import { ensureJars } from "../../../tools/real-servers/jars.ts"
 
 const checkSchema = z.strictObject({
   release: versionSchema,

@@ -1,5 +1,9 @@
 import { type JuteReader, JuteWriter } from "../../../tools/wire/zookeeper/jute.ts"
-import type { MultiOperation, WriteOperation, ZooKeeperWireOperation } from "../../../tools/wire/zookeeper/operations.ts"
+import type {
+  MultiOperation,
+  WriteOperation,
+  ZooKeeperWireOperation,
+} from "../../../tools/wire/zookeeper/operations.ts"
 import { readStatus } from "../../../tools/wire/zookeeper/responses.ts"
 import type { RawRequest } from "./transcript.ts"
 

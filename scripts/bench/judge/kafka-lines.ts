@@ -1,5 +1,5 @@
-import { newRandom } from "../../../tools/vectors/vector.ts"
 import { upTo } from "../../../src/model/up-to.ts"
+import { newRandom } from "../../../src/support/seeded-random.ts"
 
 export interface KafkaLoad {
   readonly operations: number

@@ -1,5 +1,5 @@
-import { newRandom, type SeededRandom } from "../../../tools/vectors/vector.ts"
 import { upTo } from "../../../src/model/up-to.ts"
+import { newRandom, type SeededRandom } from "../../../src/support/seeded-random.ts"
 
 /** A request, and what a correct server does with it. A write gets a zxid, even if it is refused. */
 interface Step {

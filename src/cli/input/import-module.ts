@@ -8,6 +8,7 @@ import { QuorateError } from "../../support/errors.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { hostModule } from "../process/module-host.ts"
 import { compileWithCommonJs, importHelper } from "./commonjs-imports.ts"
+import { provideSharedLibrary } from "./share-library.ts"
 
 type Exports = Readonly<Record<string, unknown>>
 
@@ -15,7 +16,7 @@ type Exports = Readonly<Record<string, unknown>>
 export async function importExports(file: string): Promise<Exports> {
   if (readFileSync(file).includes(0))
     throw new QuorateError("FILE", "Node runs only code in UTF-8. Save it in that encoding")
-  await import("./share-library.ts")
+  await provideSharedLibrary()
   return mergeDefaultExport(await hostModule(file, () => importFile(resolve(file))))
 }
 
@@ -40,8 +41,8 @@ function newLoader(tsconfigPaths: string | false): Jiti.Jiti {
   // With these, a module can import Quorate from a folder that has not installed it.
   const alias = {
     "quorate/package.json": join(packageRoot, "package.json"),
-    "quorate/serve": join(packageRoot, "dist/src/serve/index.js"),
-    quorate: join(packageRoot, "dist/src/index.js"),
+    "quorate/serve": join(packageRoot, "dist/serve.js"),
+    quorate: join(packageRoot, "dist/index.js"),
   }
   // For require("quorate"), jiti would compile the whole library to CommonJS, which takes 20 seconds. Node can load it as it is.
   const virtualModules = { ...importHelper }

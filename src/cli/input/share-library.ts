@@ -1,5 +1,15 @@
-// Once this file is imported, a module that imports "quorate" gets the command's own models and classes, and not a second copy.
-import * as library from "../../index.ts"
-import { provideLibrary } from "../../library/load-bundle.ts"
+// A module that imports "quorate" gets the command's own models and classes, and not a second copy.
 
-provideLibrary(library)
+let loadLibrary: (() => Promise<object>) | undefined
+
+/** Only names the library, because most commands never load a module. */
+export function shareLibrary(load: () => Promise<object>): void {
+  loadLibrary = load
+}
+
+/** Call this before a user's module is imported. */
+export async function provideSharedLibrary(): Promise<void> {
+  if (loadLibrary === undefined) return
+  const { provideLibrary } = await import("../../library/load-bundle.ts")
+  provideLibrary(await loadLibrary())
+}

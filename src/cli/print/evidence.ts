@@ -1,8 +1,9 @@
 // Says how far the rules of a profile can be trusted. The evidence is recordings of real servers (`tapes`), the commit
 // history of the release, or only its known bugs.
-import { listStoredRecordings } from "../../formats/spec/stored-recordings.ts"
+
 import { profileIn } from "../../formats/spec/configuration.ts"
 import { listUnmodelledBugs } from "../../formats/spec/left-out.ts"
+import { listStoredRecordings } from "../../formats/spec/stored-recordings.ts"
 import type { System } from "../../formats/spec/system.ts"
 import { compareVersions, releaseLineOf } from "../../formats/spec/versions.ts"
 import { packageRoot } from "../../support/package-root.ts"

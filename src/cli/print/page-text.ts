@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from "node:fs"
 import { createRequire } from "node:module"
 import { join } from "node:path"
 import type { PageData, RenderedPage } from "../../page/page-data.ts"
+import { cached } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { maskSecrets } from "../../support/secrets/known.ts"
@@ -11,26 +12,27 @@ import { maskData } from "../../support/secrets/mask.ts"
 
 /** What `scripts/bundle-page.js` builds. */
 interface PageCode {
-  readonly browserScript: string
+  /** A page that is only read has none. */
+  readonly browserScript: string | undefined
   readonly renderPage: (json: string) => RenderedPage
 }
 
-let known: PageCode | undefined
+/** The data of a page of the core, or of a tool. */
+export type Page = PageData | { readonly kind: string; readonly title: string }
+
+const loaded = new Map<string, PageCode>()
 
 /**
  * A page that needs no other file and no network. Its policy lets a browser run our code only, so nothing in a trace or a
- * history could, even if it got past the escaping.
+ * history could, even if it got past the escaping. `tool` names the tool that has the view of this page, if the core does not.
  */
-export function renderPage(page: PageData): string {
+export function renderPage(page: Page, tool = ""): string {
   const data = maskData(page, maskSecrets)
-  known ??= loadPageCode()
-  const { browserScript, renderPage } = known
+  const { browserScript, renderPage } = cached(loaded, tool, () => loadPageCode(tool))
   const json = JSON.stringify(data).replaceAll("<", "\\u003c")
   const { html, style } = renderPage(json)
-  // The page of a test is only read, so it needs neither the code nor the models in it.
-  const isStatic = data.kind === "test" || data.kind === "chaos"
   const scripts = `<script type="application/json" id="data">${json}</script>\n<script>${browserScript}</script>\n`
-  const policy = `default-src 'none'; script-src ${isStatic ? "'none'" : hashOf(browserScript)}; style-src ${hashOf(style)}; base-uri 'none'; form-action 'none'`
+  const policy = `default-src 'none'; script-src ${browserScript === undefined ? "'none'" : hashOf(browserScript)}; style-src ${hashOf(style)}; base-uri 'none'; form-action 'none'`
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -42,7 +44,7 @@ export function renderPage(page: PageData): string {
 </head>
 <body>
 <div id="page">${html}</div>
-${isStatic ? "" : scripts}</body>
+${browserScript === undefined ? "" : scripts}</body>
 </html>
 `
 }
@@ -52,18 +54,20 @@ const hashOf = (text: string): string => `'sha256-${createHash("sha256").update(
 const escapeHtml = (text: string): string =>
   text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;")
 
-function loadPageCode(): PageCode {
-  buildInClone()
-  const { renderPage } = createRequire(import.meta.url)(join(packageRoot, "dist/page/render.cjs"))
-  return { renderPage, browserScript: readFileSync(join(packageRoot, "dist/page/browser.js"), "utf8") }
+function loadPageCode(tool: string): PageCode {
+  buildInClone(tool)
+  const folder = join(packageRoot, "dist/page", tool)
+  const { renderPage } = createRequire(import.meta.url)(join(folder, "render.cjs"))
+  const script = join(folder, "browser.js")
+  return { renderPage, browserScript: existsSync(script) ? readFileSync(script, "utf8") : undefined }
 }
 
 /** A package has the page's code ready, and a clone builds it from its current sources. */
-function buildInClone(): void {
+function buildInClone(tool: string): void {
   const bundler = join(packageRoot, "scripts/bundle-page.js")
   if (!existsSync(bundler)) return
   try {
-    execFileSync(process.execPath, [bundler], { stdio: "pipe" })
+    execFileSync(process.execPath, [bundler, tool], { stdio: "pipe" })
   } catch (error) {
     throw new QuorateError("FILE", `the page cannot be built: run npm ci in ${packageRoot} first`, { cause: error })
   }

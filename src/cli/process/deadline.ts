@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import type { Worker } from "node:worker_threads"
-import { type Command, commands } from "../commands.ts"
+import type { Command } from "../commands.ts"
 import { stopExitCodes } from "../exit.ts"
 import type { StopSignal } from "./stop-signals.ts"
 
@@ -10,13 +10,8 @@ import type { StopSignal } from "./stop-signals.ts"
  */
 const grace = 1500
 
-const onStopOf = ([name = ""]: readonly string[]): Command["onStop"] => commands.get(name)?.onStop
-
-/** To cut these short would leave topics or servers behind, or lose a search. */
-const mustFinish = (argv: readonly string[]): boolean =>
-  onStopOf(argv) === "clean up" || argv.some((word) => /^--(real$|checkpoint)/.test(word))
-
 interface StoppingCommand {
+  readonly onStop: Command["onStop"]
   readonly isOver: () => boolean
   /** Names a user's function that does not return. Then no report will come. */
   readonly findBlocker: () => string | undefined
@@ -31,8 +26,10 @@ export async function endInTime(
   worker: Worker,
   argv: readonly string[],
   signal: StopSignal,
-  { isOver, findBlocker, err }: StoppingCommand,
+  { onStop, isOver, findBlocker, err }: StoppingCommand,
 ): Promise<void> {
+  // To cut these short would leave topics or servers behind, or lose a search.
+  const mustFinish = onStop === "clean up" || argv.some((word) => /^--(real$|checkpoint)/.test(word))
   const start = performance.now()
   const cpu = process.cpuUsage()
   const isLate = (): boolean => {
@@ -42,7 +39,7 @@ export async function endInTime(
       (performance.now() - start > grace && findBlocker() !== undefined)
     )
   }
-  while (!isOver() && (mustFinish(argv) || (onStopOf(argv) === "report" && !isLate()))) await sleep(25)
+  while (!isOver() && (mustFinish || (onStop === "report" && !isLate()))) await sleep(25)
   if (isOver()) return void worker.terminate()
   const blocker = findBlocker()
   if (blocker !== undefined) err(blocker)

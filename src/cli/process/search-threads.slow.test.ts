@@ -1,10 +1,12 @@
 import { spawn } from "node:child_process"
 import { join } from "node:path"
+import { pathToFileURL } from "node:url"
 import { expect, onTestFinished, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { bundledCommand } from "../../../scripts/bundled-command.ts"
 import { until } from "../../../test/helpers/time.ts"
 import { type CommandResult, fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
+import { compiled } from "../../../test/setup/compiled.ts"
 import { readFailure } from "../../engine/exhaustive/parts/shared-barrier.ts"
 import { newSharedMemory } from "../../engine/exhaustive/shared-memory.ts"
 import { type Crew, exhaustive } from "../../engine/index.ts"
@@ -85,7 +87,7 @@ test("--budget and Ctrl-C end a search that waits for a thread", async () => {
 })
 
 test("after a thread has failed, the next search gets a new one", async () => {
-  const threads = newSearchThreads(1)
+  const threads = newSearchThreads(pathToFileURL(compiled("src/cli/worker.ts")), 1)
   onTestFinished(() => threads.end())
   const { model, system, config } = readScenario(join(packageRoot, "spec/scenarios/published/kip-101.yaml"), systems)
   const job = { system: system.name, config, properties: [], symmetry: false, verify: false }
@@ -123,7 +125,7 @@ function randomRuns(words: readonly string[], threads?: SearchThreads): object {
 }
 
 test("random runs on two threads give the report of one", () => {
-  const threads = newSearchThreads(1)
+  const threads = newSearchThreads(pathToFileURL(compiled("src/cli/worker.ts")), 1)
   onTestFinished(() => threads.end())
   const few = ["--engine", "random", "--runs", "30"]
   const more = [

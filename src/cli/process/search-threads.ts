@@ -18,7 +18,7 @@ export interface SearchThreads {
  * The main thread starts these threads, because it is never busy, and so notices when one of them ends. The current job
  * is told of that failure, and the next job gets a new thread. `ahead` threads start at once, before there is a job.
  */
-export function newSearchThreads(ahead: number, onStart?: (worker: Worker) => void): SearchThreads {
+export function newSearchThreads(entry: URL, ahead: number, onStart?: (worker: Worker) => void): SearchThreads {
   const workers = new Set<Worker>()
   let failJob: ((error: Error) => void) | undefined
   /** Why a thread ended before there was a job. */
@@ -27,7 +27,7 @@ export function newSearchThreads(ahead: number, onStart?: (worker: Worker) => vo
   function ensure(count: number): void {
     const resourceLimits = { maxOldGenerationSizeMb: helperHeapMegabytes(count + 1) }
     while (workers.size < count) {
-      const worker = startThread("worker", { resourceLimits })
+      const worker = startThread(entry, { resourceLimits })
       const ended = (error: Error): void => {
         if (!workers.delete(worker)) return
         if (failJob === undefined) early ??= error

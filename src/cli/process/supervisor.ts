@@ -1,6 +1,6 @@
 import { setEnvironmentData } from "node:worker_threads"
 import { workersMax } from "../../commands/check/threads/jobs.ts"
-import { commands } from "../commands.ts"
+import type { Command } from "../commands.ts"
 import { exitInterrupted, stopExitCodes } from "../exit.ts"
 import { forwardInput } from "./console-input.ts"
 import { endInTime } from "./deadline.ts"
@@ -20,10 +20,14 @@ const adapterYoungMegabytes = 192
 
 /**
  * Runs a command in another thread, so that this one can receive signals and print while the engine is busy. This thread loads
- * little, since every command waits for it.
+ * little, since every command waits for it. `entry` is the module of all other threads.
  */
-export function supervise(argv: readonly string[], output: ProcessOutput): void {
-  const command = commands.get(argv[0] ?? "")
+export function supervise(
+  argv: readonly string[],
+  output: ProcessOutput,
+  command: Command | undefined,
+  entry: URL,
+): void {
   const interrupted = new SharedArrayBuffer(4)
   const input: WorkerInput = { argv, interrupted, ...terminal() }
   const resourceLimits = {
@@ -40,7 +44,7 @@ export function supervise(argv: readonly string[], output: ProcessOutput): void 
       void worker.terminate()
     },
   })
-  const searchThreads = newSearchThreads(command?.searches ? parseWorkers(argv) - 1 : 0, moduleWatch.add)
+  const searchThreads = newSearchThreads(entry, command?.searches ? parseWorkers(argv) - 1 : 0, moduleWatch.add)
   // Node opens standard input so that reads do not block. Then a pipe that gives nothing cannot keep a command from stopping.
   if (command?.input === "file" && argv.includes("-")) process.stdin.pause()
   let stopCode: number = exitInterrupted
@@ -49,6 +53,7 @@ export function supervise(argv: readonly string[], output: ProcessOutput): void 
     Atomics.store(new Int32Array(interrupted), 0, 1)
     output.err(signal === "SIGINT" ? "stopping; Ctrl-C again ends at once" : `stopping, because of ${signal}`)
     void endInTime(worker, argv, signal, {
+      onStop: command?.onStop,
       isOver: () => isOver,
       findBlocker: moduleWatch.findBlocker,
       err: output.err,
@@ -65,7 +70,7 @@ export function supervise(argv: readonly string[], output: ProcessOutput): void 
   }
   const noteFailure = ({ message }: Error): void =>
     output.err(`note: a thread has failed, and the others take over its runs: ${message}`)
-  const worker = startThread("worker", {
+  const worker = startThread(entry, {
     workerData: input,
     resourceLimits,
     stdin: command?.input === "console",

@@ -1,6 +1,4 @@
 import { join } from "node:path"
-import { liveSystems, parseRuleName, selectRules } from "../../../tools/test/catalog.ts"
-import { formatRuleKind, titles } from "../../../tools/test/messages/sentences.ts"
 import { propertiesNamed } from "../../engine/index.ts"
 import { findEntry, readBugs } from "../../formats/spec/bugs.ts"
 import { allGlossaryEntries } from "../../formats/spec/glossary.ts"
@@ -12,7 +10,7 @@ import { runTermExample } from "../../formats/trace/term-run.ts"
 import { buildTimeline } from "../../formats/trace/timeline.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
-import { formatList, wrapText } from "../../support/text.ts"
+import { wrapText } from "../../support/text.ts"
 import type { CommandContext } from "../context.ts"
 import { parse } from "../input/arguments.ts"
 import { createStyles } from "../io.ts"
@@ -32,7 +30,11 @@ $ quorate explain min.insync.replicas
 $ quorate explain liveness`
 
 /** `quorate explain [TERM]`: what a word of Kafka or ZooKeeper means, with a tiny run that shows it. */
-export function explain(args: readonly string[], context: CommandContext): number {
+export function explain(
+  args: readonly string[],
+  context: CommandContext,
+  findOther?: (word: string) => GlossaryEntry | undefined,
+): number {
   const { io, root, help } = context
   const { values, positionals } = parse("explain", args, {})
   if (values.help === true) return help(explainHelp)
@@ -52,7 +54,7 @@ export function explain(args: readonly string[], context: CommandContext): numbe
         findTerm(given, allGlossaryEntries) ??
           findBug(given, context) ??
           findProperty(given, context) ??
-          findLiveRule(given) ??
+          findOther?.(given) ??
           refuse(given, terms),
         context,
       )
@@ -91,21 +93,6 @@ function findProperty(given: string, { systems }: CommandContext): GlossaryEntry
     term: given,
     also: [],
     says: `${property.says}.${parts.length === 0 ? "" : ` Its parts: ${parts.join(", ")}.`}`,
-  }
-}
-
-/** A rule of `quorate test`. Both systems may have one of this name. */
-function findLiveRule(given: string): GlossaryEntry | undefined {
-  const rules = selectRules(liveSystems).filter(({ name }) => name === parseRuleName(given))
-  const [rule] = rules
-  if (rule === undefined) return undefined
-  const places = rules.map(
-    (one) => `${titles[one.system]}'s feature ${one.feature} (${formatRuleKind(one, one.system)})`,
-  )
-  return {
-    term: rule.name,
-    also: [],
-    says: `${rule.says}. quorate test checks it in ${formatList(places)}. Source: ${rule.source}`,
   }
 }
 

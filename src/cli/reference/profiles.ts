@@ -1,11 +1,12 @@
 // A profile's `choices` are the rule choices in which its release differs from the defaults. Each has its value (`is`),
 // the release that changed it (`until`), and the issue or proposal for that (`see`). `backing` is a sentence about the
 // evidence for the profile.
-import { listStoredRecordings } from "../../formats/spec/stored-recordings.ts"
+
 import { profileChoices } from "../../formats/spec/choices.ts"
 import { newOmissionFinder, type ProfileOmission } from "../../formats/spec/left-out.ts"
 import { describeUnknownProfile, type Profile, readProfiles, resolveProfile } from "../../formats/spec/profiles.ts"
 import { parseReleaseName } from "../../formats/spec/release-names.ts"
+import { listStoredRecordings } from "../../formats/spec/stored-recordings.ts"
 import type { System } from "../../formats/spec/system.ts"
 import { groupBy } from "../../support/collections.ts"
 import { alignColumns } from "../../support/columns.ts"

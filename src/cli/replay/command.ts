@@ -9,7 +9,6 @@ import { describeEnding } from "../../incidents/result/ending-text.ts"
 import type { IncidentViolation } from "../../incidents/result/timeline-parts.ts"
 import type { ReportParts } from "../../page/page-report.ts"
 import { markOf } from "../../report/decide.ts"
-import type { Cause } from "../../report/report.ts"
 import { formatHeadline } from "../../report/text.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { packageRoot } from "../../support/package-root.ts"
@@ -42,7 +41,6 @@ import {
 import { replayHelp } from "./help.ts"
 import { type DescribedReplay, replayToJson } from "./json.ts"
 import { describeKnownBug, findKnownBugs } from "./known-bugs.ts"
-import { chooseRealSubject } from "../../../tools/real/cli/real-subject.ts"
 import { saveShrunk, shrinkOptions } from "./shrink.ts"
 import { formatVerdictLines, indentSentences } from "./verdict-lines.ts"
 
@@ -61,9 +59,17 @@ const replayOptions = {
 
 type ReplayArguments = ReturnType<typeof parse<typeof replayOptions>>
 
+/** The tool behind `--real`. */
+export type ReplayOnServers = (
+  trace: string,
+  values: ReplayArguments["values"],
+  overrides: readonly Override[],
+  context: CommandContext,
+) => ExitCode
+
 /** `quorate replay TRACE…`: runs the steps of traces again, and says whether their properties are still violated. */
-export function replay(args: readonly string[], context: CommandContext): ExitCode {
-  const { io, systems, root, incidents, help } = context
+export function replay(args: readonly string[], context: CommandContext, replayOnServers?: ReplayOnServers): ExitCode {
+  const { io, help } = context
   const parsed = parse("replay", args, replayOptions)
   const { values, positionals } = parsed
   if (values.help === true) return help(replayHelp)
@@ -74,18 +80,10 @@ export function replay(args: readonly string[], context: CommandContext): ExitCo
   const overrides = [...ofRelease, ...parseSetOptions(values.set, args)]
   checkOutputFiles(values)
   if (values.real === true) {
+    if (replayOnServers === undefined) throw new QuorateError("USAGE", "--real: this build has no tools")
     if (values.module !== undefined)
       throw new QuorateError("USAGE", "--module: expected it without --real, because real servers cannot run your code")
-    const document = readTraceDocument(requireOneTrace(positionals, values), context, overrides)
-    const how = { systems, overrides, root, incidents, settles: values.settle }
-    const [candidate] = loadReplay(document, how)
-    const { trace, obstacle } = chooseRealSubject(candidate.trace)
-    const findCause = (): Cause => {
-      const { violations, tolerated } = judgeReplay([candidate], how).report
-      return [...violations, ...tolerated][0]?.cause ?? { kind: "within-guarantee" }
-    }
-    const options = { release: values.release, isJson: values.json === true, junit: values.junit, findCause, obstacle }
-    return import("../../../tools/real/cli/real.ts").then(({ replayReal }) => replayReal(trace, options, io))
+    return replayOnServers(requireOneTrace(positionals, values), values, overrides, context)
   }
   if (values.release !== undefined) throw new QuorateError("USAGE", "--release: expected --real with it, found none")
   return withModule(parseModuleOption(values.module), context, (extension) =>

@@ -3,14 +3,11 @@ import { systems } from "../../../properties/systems.ts"
 import { recommended } from "../../../test/helpers/incidents.ts"
 import { fileIn, quorate, quorateLive, toyDemonstration, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { expectTranscript } from "../../../test/helpers/transcript.ts"
-import { createPlan } from "../../../tools/real/reproduce/planner.ts"
 import { replay as replaySteps } from "../../engine/index.ts"
 import { vocabularies } from "../../incidents/events/vocabularies.ts"
 import { loadIncident } from "../../incidents/load.ts"
-import { clusterUsages, ensembleUsages } from "../../../tools/serve/faults/usages.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { readDocument } from "../../support/yaml/document.ts"
-import { chooseRealSubject } from "../../../tools/real/cli/real-subject.ts"
 
 const root = toyRoot()
 const save = (file: object) => fileIn(root, "incident.yaml", JSON.stringify(recommended(file), null, 1))
@@ -103,11 +100,6 @@ describe.each([
     )
     expect([result.verdict, result.outcome, lostOf(result)]).toEqual(["violated", "allowed-loss", ["r1"]])
   })
-
-  test("has a plan for real servers if it loses a record", () => {
-    const { trace } = chooseRealSubject(load(incident(uncleanLoss, unclean)))
-    expect(createPlan(trace)).toHaveProperty("plannedMoves")
-  })
 })
 
 const spare = { spareBrokers: 1, topics: { orders: { expandsTo: 2 } } }
@@ -186,17 +178,6 @@ test.each([
   } = load({ ...file, property: model === "zookeeper" ? "servers-agree" : "replicas-agree" })
   expect(incident?.events.filter(({ impossible }) => impossible !== null)).toEqual([])
   expect(replaySteps(built, data.steps).states).toHaveLength(data.steps.length + 1)
-})
-
-test.each([
-  ["kraft", clusterUsages],
-  ["zookeeper", ensembleUsages],
-])("each command of serve is an event of %s, or is said to need serve", (model, usages) => {
-  for (const [usage] of Object.values(usages)) {
-    const [name = ""] = usage.split(" ")
-    if (vocabularies.get(model)?.words.some((word) => word.usage.split(" ")[0] === name)) continue
-    expect(replay({ model, events: [name] }).err).toContain("which only serve has")
-  }
 })
 
 test("an ensemble loses a write with the disk of one server, if the other copy is down", () => {
@@ -331,19 +312,4 @@ test("pictures show an incident", async () => {
   expect(await expectTranscript("transcripts/violation-mermaid.txt", ["replay", file, "--mermaid"])).toMatchObject({
     code: 1,
   })
-})
-
-test("--real starts no server for an incident that loses nothing", async () => {
-  const { code, out } = await quorateLive(
-    packageRoot,
-    ["replay", save(kraft(["write"])), "--real"],
-    { width: 1_000 },
-    systems,
-  )
-  expect([code, out]).toEqual([2, expect.stringContaining("there is nothing to reproduce")])
-})
-
-test("--real does not deny a loss that it cannot look for", () => {
-  const { obstacle } = chooseRealSubject(load(kraft([["write acks=1", "lose-tail 1"]])))
-  expect(obstacle).toContain("r1 is lost, but")
 })

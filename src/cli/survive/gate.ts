@@ -8,7 +8,7 @@ import { withPrintableErrors } from "../../deployment/read-clusters.ts"
 import type { Report } from "../../report/report.ts"
 import type { Io } from "../io.ts"
 import type { JunitInput } from "../print/junit-report.ts"
-import { parseAccepted } from "../../../tools/survive/cli/arguments.ts"
+import { parseAccepted } from "./accepted.ts"
 import { formatVerdictLines } from "./lines.ts"
 import { listRemedies } from "./verdicts.ts"
 

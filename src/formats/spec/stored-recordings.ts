@@ -3,8 +3,7 @@
 import { existsSync, readdirSync } from "node:fs"
 import { join } from "node:path"
 import * as z from "zod"
-import { systemOf } from "../../driver/instance/recording.ts"
-import { readHead } from "../../../tools/real/recording/read.ts"
+import { readHead } from "../stored/recording-lines.ts"
 
 /** A recording that the package keeps. The tests compare the model with it. */
 export interface StoredRecording {
@@ -21,6 +20,8 @@ const head = z.object({
   cluster: z.object({ release: z.string(), mode: z.enum(["kraft", "zookeeper"]).optional() }),
 })
 
+const modelOfMode = { kraft: "kraft", zookeeper: "cluster" } as const
+
 export function listStoredRecordings(root: string): readonly StoredRecording[] {
   const folder = join(root, "spec", "tapes")
   const names = existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: "utf8" }) : []
@@ -30,6 +31,6 @@ export function listStoredRecordings(root: string): readonly StoredRecording[] {
     .map((name) => {
       const file = join(folder, name)
       const { release, mode } = readHead(file, head).cluster
-      return { name, file, release, system: mode === undefined ? "zookeeper" : systemOf(mode) }
+      return { name, file, release, system: mode === undefined ? "zookeeper" : modelOfMode[mode] }
     })
 }

@@ -1,5 +1,5 @@
-import type { ChaosReport, ShrunkFailure } from "../../../tools/chaos/types.ts"
 import { decide } from "../../../src/report/decide.ts"
+import type { ChaosReport, ShrunkFailure } from "../../../tools/chaos/types.ts"
 
 /** The report of a check with these failures and doubts. */
 export const chaosReportOf = (

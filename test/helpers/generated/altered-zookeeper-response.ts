@@ -1,4 +1,4 @@
-import { newRandom, type SeededRandom } from "../../../tools/vectors/vector.ts"
+import { newRandom, type SeededRandom } from "../../../src/support/seeded-random.ts"
 import type { ZooKeeperEvent } from "./zookeeper-history.ts"
 import { sessionId } from "./zookeeper-log.ts"
 

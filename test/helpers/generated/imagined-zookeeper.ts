@@ -1,5 +1,4 @@
-import { toServerPath, toWireOperation } from "../../../tools/test/zookeeper/translate.ts"
-import { newRandom } from "../../../tools/vectors/vector.ts"
+import { newRandom } from "../../../src/support/seeded-random.ts"
 import { generateCalls } from "../../../tools/strict/core/cases.ts"
 import type { ExchangeSteps } from "../../../tools/strict/core/exchange.ts"
 import type { StrictCommand } from "../../../tools/strict/core/feature.ts"
@@ -13,6 +12,7 @@ import type {
   StrictZooKeeperOperations,
 } from "../../../tools/strict/zookeeper/operations.ts"
 import type { StrictZooKeeperState } from "../../../tools/strict/zookeeper/state.ts"
+import { toServerPath, toWireOperation } from "../../../tools/test/zookeeper/translate.ts"
 
 const root = "/r"
 const offer = { servers: 3, create2: true, getChildren2: true, setWatches: true, addWatch: true }

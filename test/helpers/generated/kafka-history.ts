@@ -1,4 +1,4 @@
-import { newRandom, type SeededRandom } from "../../../tools/vectors/vector.ts"
+import { newRandom, type SeededRandom } from "../../../src/support/seeded-random.ts"
 
 type Event = Readonly<Record<string, unknown>>
 

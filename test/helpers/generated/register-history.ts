@@ -1,4 +1,4 @@
-import { newRandom } from "../../../tools/vectors/vector.ts"
+import { newRandom } from "../../../src/support/seeded-random.ts"
 
 export interface RegisterRun {
   readonly operations: number

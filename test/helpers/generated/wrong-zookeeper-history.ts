@@ -1,4 +1,4 @@
-import { newRandom, type SeededRandom } from "../../../tools/vectors/vector.ts"
+import { newRandom, type SeededRandom } from "../../../src/support/seeded-random.ts"
 import type { ZooKeeperEvent } from "./zookeeper-history.ts"
 
 /** Makes a history wrong in one place. Returns nothing where it has no such place. */

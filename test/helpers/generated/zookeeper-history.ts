@@ -1,7 +1,7 @@
-import { newRandom } from "../../../tools/vectors/vector.ts"
-import { drawRequest } from "../../../tools/vectors/zookeeper-requests.ts"
 import type { ZkResult } from "../../../src/model/zookeeper/data/operations.ts"
 import { buildTree } from "../../../src/model/zookeeper/data/tree.ts"
+import { drawRequest } from "../../../src/oracle/history/zookeeper/random-requests.ts"
+import { newRandom } from "../../../src/support/seeded-random.ts"
 import { eventsOf, type ZooKeeperLogEntry } from "./zookeeper-log.ts"
 import { isWrite, respondToRead, respondToWrite, type TreeVersion, written } from "./zookeeper-store.ts"
 

@@ -1,5 +1,5 @@
-import { newRandom } from "../../../tools/vectors/vector.ts"
 import { buildTree } from "../../../src/model/zookeeper/data/tree.ts"
+import { newRandom } from "../../../src/support/seeded-random.ts"
 import { isFiredBy, type Watch, type ZooKeeperEvent } from "./zookeeper-history.ts"
 import { ended, opened, sessionId, statOf, written, type ZooKeeperLogEntry } from "./zookeeper-log.ts"
 import { respondToRead } from "./zookeeper-store.ts"

@@ -1,5 +1,5 @@
-import type { SeededRandom } from "../../../tools/vectors/vector.ts"
 import { parentOf } from "../../../src/model/zookeeper/data/tree.ts"
+import type { SeededRandom } from "../../../src/support/seeded-random.ts"
 import type { ZooKeeperEvent } from "./zookeeper-history.ts"
 
 /** What a client knows when it generates its next request. */

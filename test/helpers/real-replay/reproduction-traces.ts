@@ -1,8 +1,8 @@
 import { systems } from "../../../properties/systems.ts"
-import { isObstacle, type ReproductionPlan } from "../../../tools/real/reproduce/plan.ts"
-import { createPlan } from "../../../tools/real/reproduce/planner.ts"
 import { readTrace, type Trace } from "../../../src/formats/trace/read.ts"
 import { noKraftBudgets } from "../../../src/model/kraft/index.ts"
+import { isObstacle, type ReproductionPlan } from "../../../tools/real/reproduce/plan.ts"
+import { createPlan } from "../../../tools/real/reproduce/planner.ts"
 import { fileIn, toyRoot } from "../toy-io.ts"
 
 const root = toyRoot()

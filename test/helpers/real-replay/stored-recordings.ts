@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
-import { readRecording } from "../../../tools/real/recording/read.ts"
 import { listStoredRecordings } from "../../../src/formats/spec/stored-recordings.ts"
+import { packageRoot } from "../../../src/support/package-root.ts"
 import { compareRecording } from "../../../tools/real/compare/compare.ts"
 import { signatureOf } from "../../../tools/real/compare/difference.ts"
 import { formatComparisonLines } from "../../../tools/real/compare/report.ts"
-import { packageRoot } from "../../../src/support/package-root.ts"
+import { readRecording } from "../../../tools/real/recording/read.ts"
 import type { Portion } from "../sample.ts"
 import { knownDifferences } from "./known-differences.ts"
 

@@ -1,5 +1,4 @@
 import fc from "fast-check"
-import { ServedDriver } from "../../../tools/serve/driver/served-driver.ts"
 import { brokerProcess, topicOf } from "../../../src/model/broker/names.ts"
 import { textCodec } from "../../../src/model/groups/codec.ts"
 import { withReplicas } from "../../../src/model/kraft/controller/reassign.ts"
@@ -8,8 +7,9 @@ import { withAssignedTopic, withoutTopic } from "../../../src/model/kraft/contro
 import { controllerProcess } from "../../../src/model/kraft/names.ts"
 import { controllerName } from "../../../src/model/kraft/quorum/voters.ts"
 import { splitLink } from "../../../src/model/network/state.ts"
-import { createServedModel, type ServedModel, type ServedRules } from "../../../tools/serve/model/cluster.ts"
 import { offsetsLog, transactionLog } from "../../../src/model/transactions/entries.ts"
+import { ServedDriver } from "../../../tools/serve/driver/served-driver.ts"
+import { createServedModel, type ServedModel, type ServedRules } from "../../../tools/serve/model/cluster.ts"
 
 /** A driver of three brokers, with a way to its private state, and with what it has acknowledged. */
 export function newServedRun(rules: ServedRules, controllers = 3) {

@@ -1,8 +1,8 @@
-import { MissingResponseError, type TestedServer } from "../../../tools/test/server.ts"
 import { createAsk } from "../../../tools/strict/core/exchange.ts"
 import { command, oneOf, type StrictModel } from "../../../tools/strict/core/feature.ts"
 import type { ExchangeFields } from "../../../tools/strict/core/pattern.ts"
 import { defineRules, guarantee } from "../../../tools/strict/core/rule.ts"
+import { MissingResponseError, type TestedServer } from "../../../tools/test/server.ts"
 
 const ask = createAsk<{
   add: { request: { counter: number; by: number }; answer: { value: number } }

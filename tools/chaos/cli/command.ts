@@ -1,6 +1,6 @@
-import { QuorateError } from "../../../src/support/errors.ts"
 import type { CommandContext } from "../../../src/cli/context.ts"
 import type { ExitCode } from "../../../src/cli/exit.ts"
+import { QuorateError } from "../../../src/support/errors.ts"
 import { parseChaosArguments } from "./flags.ts"
 import { chaosHelp } from "./help.ts"
 

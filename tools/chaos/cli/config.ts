@@ -1,11 +1,4 @@
 import { dirname, isAbsolute, join } from "node:path"
-import {
-  fileBytesMax,
-  type NoteCallback,
-  parseRecords,
-  type RecordFileEntry,
-} from "../options/records/file.ts"
-import type { RecordSet } from "../options/records/topics.ts"
 import { optionsMigrations } from "../../../src/formats/migrations/chaos.ts"
 import { findKind } from "../../../src/formats/stored/file-kind.ts"
 import { openStored } from "../../../src/formats/stored/open.ts"
@@ -17,6 +10,8 @@ import { describeFound } from "../../../src/support/shape.ts"
 import { isMap } from "../../../src/support/text.ts"
 import { partAt } from "../../../src/support/validate.ts"
 import { parseText, type SpecDocument } from "../../../src/support/yaml/document.ts"
+import { fileBytesMax, type NoteCallback, parseRecords, type RecordFileEntry } from "../options/records/file.ts"
+import type { RecordSet } from "../options/records/topics.ts"
 import { type ChaosValues, chaosFlags, toFlagName } from "./flags.ts"
 import { readRecordSet } from "./options.ts"
 

@@ -1,10 +1,10 @@
-import type { FailureOf } from "../core/finished-run.ts"
-import { describeRepeats, descriptionOf } from "../report-text.ts"
-import type { RealConfirmation, RealServers, RunTimelineEntry } from "../types.ts"
 import { formatBuild } from "../../../src/support/build-id.ts"
 import { escapeControlCharacters } from "../../../src/support/printable.ts"
 import { formatCount, formatList } from "../../../src/support/text.ts"
 import { version } from "../../../src/support/version.ts"
+import type { FailureOf } from "../core/finished-run.ts"
+import { describeRepeats, descriptionOf } from "../report-text.ts"
+import type { RealConfirmation, RealServers, RunTimelineEntry } from "../types.ts"
 
 /* Writes the bug report of `--markdown`, for a failure that real servers have confirmed. */
 

@@ -1,8 +1,8 @@
-import type { RunTimeline, RunTimelineEntry } from "../types.ts"
-import type { DrawnTimeline, TimelineBar, TimelineRow } from "../page/data.ts"
 import { groupBy } from "../../../src/support/collections.ts"
 import { escapeControlCharacters } from "../../../src/support/printable.ts"
 import { truncateLine } from "../../../src/support/text.ts"
+import type { DrawnTimeline, TimelineBar, TimelineRow } from "../page/data.ts"
+import type { RunTimeline, RunTimelineEntry } from "../types.ts"
 
 /*
  * Lays out the timeline of a run for the HTML page: one row for each event, with its log lines, and a bar for each

@@ -1,4 +1,9 @@
+import { markOf } from "../../../src/report/decide.ts"
+import { groupBy } from "../../../src/support/collections.ts"
+import { escapeControlCharacters } from "../../../src/support/printable.ts"
+import { formatNumber } from "../../../src/support/text.ts"
 import type { FailureOf, ReportOf } from "../core/finished-run.ts"
+import type { ChaosPage, ChaosPageRun, CoverageTable } from "../page/data.ts"
 import {
   describeAllowance,
   describeEffort,
@@ -10,11 +15,6 @@ import {
   unfiredTitle,
 } from "../report-text.ts"
 import type { RunEvidence } from "../types.ts"
-import type { ChaosPage, ChaosPageRun, CoverageTable } from "../page/data.ts"
-import { markOf } from "../../../src/report/decide.ts"
-import { groupBy } from "../../../src/support/collections.ts"
-import { escapeControlCharacters } from "../../../src/support/printable.ts"
-import { formatNumber } from "../../../src/support/text.ts"
 import { layOutTimeline } from "./page-rows.ts"
 
 /* Turns a report into the data that the page of `--html` draws. */

@@ -1,10 +1,10 @@
-import type { NoteCallback } from "../options/records/file.ts"
-import { readSaved, type UncheckedChaosOptions, unsavedOptions } from "../options/saved.ts"
 import { omitUndefined } from "../../../src/support/collections.ts"
 import { QuorateError } from "../../../src/support/errors.ts"
 import { flagError } from "../../../src/support/option-error.ts"
 import { findSecretsInWords } from "../../../src/support/secrets/find.ts"
 import { formatList } from "../../../src/support/text.ts"
+import type { NoteCallback } from "../options/records/file.ts"
+import { readSaved, type UncheckedChaosOptions, unsavedOptions } from "../options/saved.ts"
 import { type ChaosValues, toFlagName } from "./flags.ts"
 
 /* Reads the file of `--replay`, and builds the command that a report prints for replaying a failure. */

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
+import type { Io } from "../../../src/cli/io.ts"
 import { chaosReportOf } from "../../../test/helpers/chaos/reports.ts"
 import { temporaryFile } from "../../../test/helpers/temporary-file.ts"
 import { readSaved } from "../options/saved.ts"
 import type { FaultKind, ShrunkFailure } from "../types.ts"
-import type { Io } from "../../../src/cli/io.ts"
 import { parseChaosRequest } from "./request.ts"
 import { writeResults } from "./results.ts"
 

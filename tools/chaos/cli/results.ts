@@ -1,15 +1,15 @@
 import { createHash } from "node:crypto"
-import type { FailureOf, ReportOf } from "../core/finished-run.ts"
-import { serializeFailure } from "../options/saved.ts"
-import { formatChaosReport } from "../report-text.ts"
-import type { Judged } from "../../../src/report/report.ts"
-import { formatCommandLine } from "../../../src/support/command-line.ts"
-import { dropSecrets } from "../../../src/support/secrets/drop.ts"
-import { maskSecrets } from "../../../src/support/secrets/known.ts"
 import type { Io } from "../../../src/cli/io.ts"
 import { writeJunit } from "../../../src/cli/print/junit-report.ts"
 import { writeOutput } from "../../../src/cli/print/output-files.ts"
 import { writePages } from "../../../src/cli/print/page-file.ts"
+import type { Judged } from "../../../src/report/report.ts"
+import { formatCommandLine } from "../../../src/support/command-line.ts"
+import { dropSecrets } from "../../../src/support/secrets/drop.ts"
+import { maskSecrets } from "../../../src/support/secrets/known.ts"
+import type { FailureOf, ReportOf } from "../core/finished-run.ts"
+import { serializeFailure } from "../options/saved.ts"
+import { formatChaosReport } from "../report-text.ts"
 import { formatBugReport } from "./markdown.ts"
 import { buildChaosPage } from "./page.ts"
 import type { ChaosRequest } from "./request.ts"
@@ -65,7 +65,7 @@ export function writeResults(report: ReportOf, request: ChaosRequest, io: Io): v
     ...suspects.map(({ replay }) => `Run an undecided plan again: ${replay}`),
   ]
   io.out(values.json ? formatJson(replayable) : [...formatChaosReport(report, io.width), ...again].join("\n"))
-  writePages(values.html, [buildChaosPage(report, source, replays)], io)
+  writePages(values.html, [buildChaosPage(report, source, replays)], io, "chaos")
   writeBugReport(report, findings, request, io)
 }
 

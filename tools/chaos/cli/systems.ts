@@ -1,11 +1,11 @@
+import { OptionError } from "../../../src/support/option-error.ts"
+import { type ServedCluster, startCluster, startEnsemble } from "../../serve/index.ts"
 import type { ReportOf } from "../core/finished-run.ts"
 import { testApplication, testLocks } from "../library.ts"
 import { createLockSetup, lockOptionsSchema } from "../locks/setup.ts"
 import type { UncheckedChaosOptions } from "../options/saved.ts"
 import { optionsSchema } from "../options/schema.ts"
 import { createSetup } from "../options/setup.ts"
-import { type ServedCluster, startCluster, startEnsemble } from "../../serve/index.ts"
-import { OptionError } from "../../../src/support/option-error.ts"
 
 /** What differs between a check on Kafka and one on ZooKeeper. Both validate the options that they get. */
 interface TargetSystem {

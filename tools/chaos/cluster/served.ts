@@ -1,6 +1,6 @@
+import { QuorateError } from "../../../src/support/errors.ts"
 import type { CaughtRequest, ServedCluster, StoredRecord } from "../../serve/index.ts"
 import { startCluster } from "../../serve/index.ts"
-import { QuorateError } from "../../../src/support/errors.ts"
 import type { ChaosSetup } from "../options/resolved.ts"
 import type { ChaosCluster, ClusterFaults } from "./interface.ts"
 import { explainRefusal } from "./refusals.ts"

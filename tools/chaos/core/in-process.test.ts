@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs"
 import { expect } from "vitest"
+import { startGroup } from "../../../src/support/processes/process-group.ts"
 import { posixTest } from "../../../test/helpers/posix.ts"
 import { temporaryFile } from "../../../test/helpers/temporary-file.ts"
 import { until } from "../../../test/helpers/time.ts"
-import { startGroup } from "../../../src/support/processes/process-group.ts"
 import { startProcess } from "./in-process.ts"
 
 posixTest.each(["", "12:00 INFO ", "INFO {traceId=7} ", '{"level":30} {} '])(

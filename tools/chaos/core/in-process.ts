@@ -1,6 +1,6 @@
 import { describeFileError } from "../../../src/support/file.ts"
-import { isMap } from "../../../src/support/text.ts"
 import { hasGroups, startGroup } from "../../../src/support/processes/process-group.ts"
+import { isMap } from "../../../src/support/text.ts"
 import { parseJson } from "../judge/fields.ts"
 import type { InstanceHost, RunningInstance } from "./launch.ts"
 

@@ -1,6 +1,6 @@
-import { formatList } from "../../../src/support/text.ts"
 import { DescendantTracker, hasProcessTable } from "../../../src/support/processes/descendants.ts"
 import { startOrphanGuard } from "../../../src/support/processes/orphan-guard.ts"
+import { formatList } from "../../../src/support/text.ts"
 import type { TemplateOptions } from "../options/placeholders.ts"
 import { findInheritedAddresses } from "../options/placeholders.ts"
 import type { UncheckedChaosOptions } from "../options/saved.ts"

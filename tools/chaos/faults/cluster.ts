@@ -1,6 +1,6 @@
-import type { Undo } from "../../serve/index.ts"
 import { invariant } from "../../../src/support/errors.ts"
 import { formatList } from "../../../src/support/text.ts"
+import type { Undo } from "../../serve/index.ts"
 import type { ChaosCluster } from "../cluster/interface.ts"
 import { brokerSettings } from "../cluster/settings.ts"
 import type { PreparedFault } from "../core/injector.ts"

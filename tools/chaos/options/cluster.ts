@@ -1,5 +1,5 @@
-import { readClusterOption } from "../../serve/plan.ts"
 import { checkOptions } from "../../../src/support/validate.ts"
+import { readClusterOption } from "../../serve/plan.ts"
 import { optionsSchema } from "./schema.ts"
 import type { ChaosOptions } from "./types.ts"
 

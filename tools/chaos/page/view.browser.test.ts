@@ -1,10 +1,10 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
+import { renderPage } from "../../../src/cli/print/page-text.ts"
 import { chaosReportOf } from "../../../test/helpers/chaos/reports.ts"
 import { readerOf, textOf } from "../../../test/helpers/page/reading.ts"
 import { fileIn } from "../../../test/helpers/toy-io.ts"
 import { buildChaosPage } from "../cli/page.ts"
-import { renderPage } from "../../../src/cli/print/page-text.ts"
 import type { ChaosReport, RunTimeline, ShrunkFailure } from "../types.ts"
 
 const { folder, reading } = readerOf("quorate-chaos-")
@@ -48,7 +48,11 @@ const failure: ShrunkFailure = {
 
 function pageOf(parts: Partial<ChaosReport>, failures: readonly ShrunkFailure[] = []): string {
   const report = chaosReportOf(failures, parts)
-  return fileIn(folder, "chaos.html", renderPage(buildChaosPage(report, markup, ["replay first", "replay second"])))
+  return fileIn(
+    folder,
+    "chaos.html",
+    renderPage(buildChaosPage(report, markup, ["replay first", "replay second"]), "chaos"),
+  )
 }
 
 const visible = (page: Page, selector: string): Promise<string[]> =>

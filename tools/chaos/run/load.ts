@@ -1,6 +1,6 @@
-import { startCluster } from "../../serve/index.ts"
 import { groupBy } from "../../../src/support/collections.ts"
 import { QuorateError } from "../../../src/support/errors.ts"
+import { startCluster } from "../../serve/index.ts"
 import type { ChaosCluster } from "../cluster/interface.ts"
 import { adaptServedCluster } from "../cluster/served.ts"
 import { runShell } from "../core/shell.ts"

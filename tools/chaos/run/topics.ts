@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer"
-import type { StoredRecord } from "../../serve/index.ts"
 import { cached } from "../../../src/support/collections.ts"
+import type { StoredRecord } from "../../serve/index.ts"
 import { listUsed, type RecordContent } from "../judge/events.ts"
 import type { KafkaRunContext } from "./context.ts"
 

@@ -1,6 +1,18 @@
 // The output of `replay --real`. A plan is a list of moves, each of which is one server event, such as a kill, or some
 // client requests. A round is a move with Kafka's responses and the state of the cluster afterwards. An obstacle is the
 // reason why a trace has no plan.
+
+import { createStyles, type Io } from "../../../src/cli/io.ts"
+import { formatVerdictLines } from "../../../src/cli/replay/verdict-lines.ts"
+import type { ClusterShape, PartitionView, ServerEvent, TopicRequest } from "../../../src/driver/instance/recording.ts"
+import type { Trace } from "../../../src/formats/trace/read.ts"
+import { partitionName } from "../../../src/model/broker/index.ts"
+import { decide } from "../../../src/report/decide.ts"
+import type { Cause, Report } from "../../../src/report/report.ts"
+import { unreachable } from "../../../src/support/errors.ts"
+import { formatCount, formatList } from "../../../src/support/text.ts"
+import type { TopicObservation } from "../compare/difference.ts"
+import { describeMove, formatObservation } from "../compare/format.ts"
 import type { TopicDeviation } from "../reproduce/expectation.ts"
 import {
   isObstacle,
@@ -11,17 +23,6 @@ import {
   stillOpen,
 } from "../reproduce/plan.ts"
 import type { ExecutedMove, ReproductionResult } from "../reproduce/run-plan.ts"
-import type { TopicObservation } from "../compare/difference.ts"
-import { describeMove, formatObservation } from "../compare/format.ts"
-import type { ClusterShape, PartitionView, ServerEvent, TopicRequest } from "../../../src/driver/instance/recording.ts"
-import type { Trace } from "../../../src/formats/trace/read.ts"
-import { partitionName } from "../../../src/model/broker/index.ts"
-import { decide } from "../../../src/report/decide.ts"
-import type { Cause, Report } from "../../../src/report/report.ts"
-import { unreachable } from "../../../src/support/errors.ts"
-import { formatCount, formatList } from "../../../src/support/text.ts"
-import { createStyles, type Io } from "../../../src/cli/io.ts"
-import { formatVerdictLines } from "../../../src/cli/replay/verdict-lines.ts"
 
 export const describeCluster = ({ release, mode, brokers, quorum }: ClusterShape): string =>
   `${release} with ${formatCount(brokers, "broker")} and ${formatCount(quorum, mode === "kraft" ? "KRaft controller" : "ZooKeeper server")}`

@@ -1,9 +1,9 @@
 import { expect, test, vi } from "vitest"
 import { systems } from "../../../properties/systems.ts"
+import { packageRoot } from "../../../src/support/package-root.ts"
 import { posixTest } from "../../../test/helpers/posix.ts"
 import { traceFile, uncleanElection } from "../../../test/helpers/real-replay/reproduction-traces.ts"
 import { type CommandResult, quorateLive } from "../../../test/helpers/toy-io.ts"
-import { packageRoot } from "../../../src/support/package-root.ts"
 
 const replay = (...words: readonly string[]): Promise<CommandResult> =>
   quorateLive(packageRoot, ["replay", ...words], { width: 1_000 }, systems)

@@ -1,20 +1,15 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { retryIfDisturbed } from "../cluster/errors.ts"
-import {
-  isObstacle,
-  newObstacle,
-  type PlannedMove,
-  type ReproductionPlan,
-} from "../reproduce/plan.ts"
-import { type ExecutedMove, type ReproductionResult, runPlan } from "../reproduce/run-plan.ts"
-import { planOrSubstitute } from "../reproduce/substitute.ts"
+import { exitCodes, exitInterrupted } from "../../../src/cli/exit.ts"
+import { createStyles, type Io } from "../../../src/cli/io.ts"
+import { writeJunit } from "../../../src/cli/print/junit-report.ts"
 import type { RecordedRound } from "../../../src/driver/instance/recording.ts"
 import type { Trace } from "../../../src/formats/trace/read.ts"
 import type { Cause } from "../../../src/report/report.ts"
 import { wrapText } from "../../../src/support/text.ts"
-import { exitCodes, exitInterrupted } from "../../../src/cli/exit.ts"
-import { createStyles, type Io } from "../../../src/cli/io.ts"
-import { writeJunit } from "../../../src/cli/print/junit-report.ts"
+import { retryIfDisturbed } from "../cluster/errors.ts"
+import { isObstacle, newObstacle, type PlannedMove, type ReproductionPlan } from "../reproduce/plan.ts"
+import { type ExecutedMove, type ReproductionResult, runPlan } from "../reproduce/run-plan.ts"
+import { planOrSubstitute } from "../reproduce/substitute.ts"
 import {
   decideReal,
   describeCluster,

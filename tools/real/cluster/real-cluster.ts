@@ -1,7 +1,7 @@
 import type { ClusterShape, LockstepMove, RecordedRound, ServerEvent } from "../../../src/driver/instance/recording.ts"
+import { QuorateError } from "../../../src/support/errors.ts"
 import type { RealKafkaCluster } from "../../real-servers/kafka-cluster.ts"
 import { startupPolling } from "../../real-servers/waiting.ts"
-import { QuorateError } from "../../../src/support/errors.ts"
 import { MetadataBarrier } from "./barrier.ts"
 import { resolveEarlyTimeouts } from "./early-timeouts.ts"
 import { findDisagreement, findStaleMetadata } from "./metadata.ts"

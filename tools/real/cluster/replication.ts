@@ -1,7 +1,12 @@
 // Lists the replication work that a real cluster has not finished, such as a follower that lacks records or an ISR that
 // should still grow. A round waits until that work is done, or has stood still for long enough to count as stuck.
 
-import { type ActiveCut, isCutFromQuorum, reachesController, separatesBrokers } from "../../../src/driver/instance/cuts.ts"
+import {
+  type ActiveCut,
+  isCutFromQuorum,
+  reachesController,
+  separatesBrokers,
+} from "../../../src/driver/instance/cuts.ts"
 import type { PartitionView } from "../../../src/driver/instance/recording.ts"
 import { sameData } from "../../../src/engine/data.ts"
 import { noBroker } from "../../../src/model/broker/index.ts"

@@ -1,15 +1,15 @@
 // Replays one recorded round in the model of one topic under a given schedule, and compares the result with Kafka's.
 
-import type { BrokerId } from "../../../src/model/broker/index.ts"
 import type { DriverState, StepHistory } from "../../../src/driver/driver.ts"
 import { ofTopic } from "../../../src/driver/instance/changes.ts"
-import { findMismatch, type ObservationMismatch, observeTopic, type TopicObservation } from "./difference.ts"
 import { modelTopic, type TopicModel } from "../../../src/driver/instance/instance.ts"
 import { sendRequest } from "../../../src/driver/instance/requests.ts"
 import type { RecordedRoundContext } from "../../../src/driver/instance/round-contexts.ts"
 import { type SettleSchedule, settleWithSchedule } from "../../../src/driver/instance/schedules.ts"
 import { applyServerEvent, withCheckpoints } from "../../../src/driver/instance/servers.ts"
 import { controllerIn, findLockedOut, viewPartitions } from "../../../src/driver/instance/view.ts"
+import type { BrokerId } from "../../../src/model/broker/index.ts"
+import { findMismatch, type ObservationMismatch, observeTopic, type TopicObservation } from "./difference.ts"
 
 /** The model of one topic between two rounds. */
 export interface TopicTracker {

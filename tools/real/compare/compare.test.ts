@@ -1,7 +1,13 @@
 import { describe, expect, it } from "vitest"
+import type {
+  ClusterShape,
+  PartitionView,
+  RecordedRound,
+  ServerEvent,
+  TopicRequest,
+} from "../../../src/driver/instance/recording.ts"
 import { compareRecording } from "./compare.ts"
 import { signatureOf } from "./difference.ts"
-import type { ClusterShape, PartitionView, RecordedRound, ServerEvent, TopicRequest } from "../../../src/driver/instance/recording.ts"
 import { formatComparisonLines } from "./report.ts"
 
 const cluster: ClusterShape = { release: "kafka-4.4.0", mode: "kraft", brokers: 2, quorum: 1 }

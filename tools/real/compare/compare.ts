@@ -1,9 +1,9 @@
 // Compares a recording of real Kafka with the model, and lists the rounds after which they differ.
 
-import { type ComparisonCounts, countResults } from "./counts.ts"
-import { eventName, extractTimeline, type LockstepDifference, observeTopic } from "./difference.ts"
 import type { RuleSelection } from "../../../src/driver/instance/instance.ts"
 import type { KafkaRecording } from "../../../src/driver/instance/recording.ts"
+import { type ComparisonCounts, countResults } from "./counts.ts"
+import { eventName, extractTimeline, type LockstepDifference, observeTopic } from "./difference.ts"
 import { followTopics, type TopicRoundResult } from "./topics.ts"
 
 export interface CompareOptions extends RuleSelection {

@@ -1,7 +1,7 @@
 // Counts how much of a recording was really compared with the model, so that "no differences" has a size.
 
-import { sameData } from "../../../src/engine/data.ts"
 import { ofTopic } from "../../../src/driver/instance/changes.ts"
+import { sameData } from "../../../src/engine/data.ts"
 import type { TopicRoundResult } from "./topics.ts"
 
 /**

@@ -1,8 +1,8 @@
 // Compares what Kafka and the model show of one topic after a round. A "side" is one of the two.
 
-import { sameData } from "../../../src/engine/data.ts"
 import { changedFields, ofTopic } from "../../../src/driver/instance/changes.ts"
 import type { PartitionView, RecordedRound } from "../../../src/driver/instance/recording.ts"
+import { sameData } from "../../../src/engine/data.ts"
 
 /** What one side shows of one topic after a round. */
 export interface TopicObservation {

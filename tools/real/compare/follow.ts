@@ -1,10 +1,10 @@
 // Finds the schedule under which the model of a topic comes closest to one recorded round. Real servers race, so the
 // fair schedule is only the first guess. A mismatch is reported only if none of the other schedules avoids it.
 
-import { prepareAttempts, type ScheduleAttempt, type TopicTracker } from "./attempt.ts"
-import type { ObservationMismatch } from "./difference.ts"
 import type { RecordedRoundContext } from "../../../src/driver/instance/round-contexts.ts"
 import { listDelays, lockOuts, type SettleSchedule } from "../../../src/driver/instance/schedules.ts"
+import { prepareAttempts, type ScheduleAttempt, type TopicTracker } from "./attempt.ts"
+import type { ObservationMismatch } from "./difference.ts"
 
 /** What the model of a topic makes of a round. */
 export interface FollowedRound extends ScheduleAttempt {

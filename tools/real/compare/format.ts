@@ -1,7 +1,13 @@
 // Formats moves, partitions and timelines as single lines, for reports of differences between Kafka and the model.
 
+import type {
+  LockstepMove,
+  PartitionView,
+  RecordedRound,
+  ServerEvent,
+  TopicRequest,
+} from "../../../src/driver/instance/recording.ts"
 import type { TopicObservation } from "./difference.ts"
-import type { LockstepMove, PartitionView, RecordedRound, ServerEvent, TopicRequest } from "../../../src/driver/instance/recording.ts"
 
 /** A move in a few words, such as `kill broker 2`. Requests are not named by their topics. */
 export const describeMove = ({ server, requests }: LockstepMove): string =>

@@ -1,16 +1,16 @@
 // Runs a separate model for each topic of a recording through all rounds, until its state first differs from Kafka's.
 
-import { groupBy } from "../../../src/support/collections.ts"
-import { QuorateError } from "../../../src/support/errors.ts"
 import type { DriverState } from "../../../src/driver/driver.ts"
-import type { TopicTracker } from "./attempt.ts"
 import { ofTopic } from "../../../src/driver/instance/changes.ts"
-import { computeEpochLeads, observeTopic } from "./difference.ts"
-import { type FollowedRound, follow } from "./follow.ts"
 import { getTopicModel, type RuleSelection, type TopicModel } from "../../../src/driver/instance/instance.ts"
 import type { KafkaRecording } from "../../../src/driver/instance/recording.ts"
 import { buildRoundContexts, type RecordedRoundContext } from "../../../src/driver/instance/round-contexts.ts"
 import { settleWithSchedule } from "../../../src/driver/instance/schedules.ts"
+import { groupBy } from "../../../src/support/collections.ts"
+import { QuorateError } from "../../../src/support/errors.ts"
+import type { TopicTracker } from "./attempt.ts"
+import { computeEpochLeads, observeTopic } from "./difference.ts"
+import { type FollowedRound, follow } from "./follow.ts"
 
 /** What the model of a topic made of a round. */
 export interface TopicRoundResult {

@@ -1,16 +1,11 @@
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
-import {
-  fails,
-  requirePlan,
-  traceOf,
-  type WrittenStep,
-} from "../../../test/helpers/real-replay/reproduction-traces.ts"
-import { describeMove } from "../compare/format.ts"
 import { findTrace } from "../../../src/formats/trace/find-trace.ts"
 import { readTrace, type Trace } from "../../../src/formats/trace/read.ts"
 import { noKraftBudgets } from "../../../src/model/kraft/index.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
+import { fails, requirePlan, traceOf, type WrittenStep } from "../../../test/helpers/real-replay/reproduction-traces.ts"
+import { describeMove } from "../compare/format.ts"
 import type { PlannedMove, ReproductionPlan, ReproductionRound } from "../reproduce/plan.ts"
 import { runPlan } from "../reproduce/run-plan.ts"
 import { expectedRounds } from "../reproduce/simulate.ts"

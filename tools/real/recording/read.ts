@@ -1,41 +1,22 @@
 // Reads a recording, validates each line, and expands the stored changes into whole rounds.
 
-import { readFileSync } from "node:fs"
-import { gunzipSync } from "node:zlib"
-import type * as z from "zod"
 import { applyChanges, ofTopic, type RecordedTopics } from "../../../src/driver/instance/changes.ts"
-import type { ClusterShape, KafkaRecording, LockstepMove, RecordedRound } from "../../../src/driver/instance/recording.ts"
+import type {
+  ClusterShape,
+  KafkaRecording,
+  LockstepMove,
+  RecordedRound,
+} from "../../../src/driver/instance/recording.ts"
 import { findFormatProblem } from "../../../src/formats/stored/formats.ts"
-import { QuorateError } from "../../../src/support/errors.ts"
-import { readText } from "../../../src/support/file.ts"
-import { formatPath, inputError } from "../../../src/support/problem.ts"
-import { partAt, validateData } from "../../../src/support/validate.ts"
+import {
+  parseJson,
+  parseLine,
+  type Refuse,
+  readRecordingText,
+  refuseAt,
+} from "../../../src/formats/stored/recording-lines.ts"
+import { partAt } from "../../../src/support/validate.ts"
 import { headLine, type RoundLine, roundLine } from "./lines.ts"
-
-/** A day of recording is smaller. */
-const bytesMax = 256 * 1024 * 1024
-
-/** Long recordings are stored with gzip, which leaves a tenth of their size. */
-function readRecordingText(file: string): string {
-  if (!file.endsWith(".gz")) return readText(file, bytesMax)
-  try {
-    return gunzipSync(readFileSync(file), { maxOutputLength: bytesMax }).toString("utf8")
-  } catch (error) {
-    throw new QuorateError("FILE", `${file}: expected a gzipped recording: ${(error as Error).message}`, {
-      cause: error,
-    })
-  }
-}
-
-/** Throws an error that says what is wrong in the current line. */
-type Refuse = (...says: readonly string[]) => never
-
-const refuseAt =
-  (file: string, line: number): Refuse =>
-  (...all) => {
-    const problems = all.map((says) => ({ line, column: 1, says }))
-    throw inputError("BAD_TRACE", file, problems)
-  }
 
 /** The recording in a file. Fails with BAD_TRACE at the first line that is wrong. */
 export const readRecording = (file: string): KafkaRecording => parseRecording(readRecordingText(file), file)
@@ -62,35 +43,6 @@ export function parseRecording(text: string, file: string): KafkaRecording {
     }
   })
   return { ...head, rounds }
-}
-
-/** The first line of a recording of any format, as far as a schema describes it. */
-export const readHead = <T>(file: string, schema: z.ZodType<T>): T =>
-  parseLine(schema, readRecordingText(file).split("\n", 1)[0] ?? "", refuseAt(file, 1))
-
-/** Reads a recording with other schemas, such as that of a ZooKeeper ensemble: a head, and then a round per line. */
-export function readLines<Head, Line>(file: string, head: z.ZodType<Head>, round: z.ZodType<Line>): [Head, Line[]] {
-  const [first = "", ...others] = readRecordingText(file).trimEnd().split("\n")
-  return [
-    parseLine(head, first, refuseAt(file, 1)),
-    others.map((line, at) => parseLine(round, line, refuseAt(file, at + 2))),
-  ]
-}
-
-function parseLine<T>(schema: z.ZodType<T>, line: string, refuse: Refuse): T {
-  const checked = validateData(schema, parseJson(line, refuse))
-  if (checked.ok) return checked.value
-  return refuse(
-    ...checked.problems.map(({ path, says }) => (path.length === 0 ? says : `${formatPath(path)}: ${says}`)),
-  )
-}
-
-function parseJson(line: string, refuse: Refuse): unknown {
-  try {
-    return JSON.parse(line)
-  } catch {
-    return refuse("expected a line of a recording, which is one JSON object")
-  }
 }
 
 function parseMove(

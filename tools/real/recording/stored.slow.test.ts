@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest"
+import type { RuleSelection } from "../../../src/driver/instance/instance.ts"
+import type { KafkaRecording } from "../../../src/driver/instance/recording.ts"
+import { listStoredRecordings } from "../../../src/formats/spec/stored-recordings.ts"
+import { packageRoot } from "../../../src/support/package-root.ts"
 import { knownDifferences } from "../../../test/helpers/real-replay/known-differences.ts"
 import { testRecordings } from "../../../test/helpers/real-replay/stored-recordings.ts"
 import { compareRecording, listTopics } from "../compare/compare.ts"
-import type { RuleSelection } from "../../../src/driver/instance/instance.ts"
-import type { KafkaRecording } from "../../../src/driver/instance/recording.ts"
-import { packageRoot } from "../../../src/support/package-root.ts"
 import { readRecording } from "./read.ts"
-import { listStoredRecordings } from "../../../src/formats/spec/stored-recordings.ts"
 
 const tapes = listStoredRecordings(packageRoot).filter(({ system }) => system !== "zookeeper")
 

@@ -2,15 +2,10 @@
 
 import { ofTopic } from "../../../src/driver/instance/changes.ts"
 import type { ActiveCut } from "../../../src/driver/instance/cuts.ts"
-import {
-  findMismatch,
-  type ObservationMismatch,
-  observeTopic,
-  type TopicObservation,
-} from "../compare/difference.ts"
 import type { RecordedRound } from "../../../src/driver/instance/recording.ts"
 import { findLockedOut, viewPartitions } from "../../../src/driver/instance/view.ts"
 import type { BrokerId, DataPlane } from "../../../src/model/broker/index.ts"
+import { findMismatch, type ObservationMismatch, observeTopic, type TopicObservation } from "../compare/difference.ts"
 import type { ReproductionRound } from "./plan.ts"
 import type { ReleaseModel } from "./release-model.ts"
 

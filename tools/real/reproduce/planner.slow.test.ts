@@ -1,5 +1,9 @@
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
+import { findTrace } from "../../../src/formats/trace/find-trace.ts"
+import { readTrace, type Trace } from "../../../src/formats/trace/read.ts"
+import type { KraftCluster } from "../../../src/model/kraft/index.ts"
+import { packageRoot } from "../../../src/support/package-root.ts"
 import {
   fails,
   requirePlan,
@@ -8,10 +12,6 @@ import {
   type WrittenStep,
 } from "../../../test/helpers/real-replay/reproduction-traces.ts"
 import { describeMove } from "../compare/format.ts"
-import { findTrace } from "../../../src/formats/trace/find-trace.ts"
-import { readTrace, type Trace } from "../../../src/formats/trace/read.ts"
-import type { KraftCluster } from "../../../src/model/kraft/index.ts"
-import { packageRoot } from "../../../src/support/package-root.ts"
 import type { ReproductionPlan } from "./plan.ts"
 import { createPlan } from "./planner.ts"
 

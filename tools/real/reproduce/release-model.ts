@@ -1,7 +1,12 @@
 // Builds the model of the cluster that a replay really starts. It has the size and the topics of the trace, but the
 // rules of the real release and default settings. A trace may differ from that, and `departures` lists where.
 
-import { createKafkaModel, type KafkaConfig, type KafkaModel, modeIn } from "../../../src/driver/instance/kafka-model.ts"
+import {
+  createKafkaModel,
+  type KafkaConfig,
+  type KafkaModel,
+  modeIn,
+} from "../../../src/driver/instance/kafka-model.ts"
 import type { ClusterShape } from "../../../src/driver/instance/recording.ts"
 import { withReleaseRules } from "../../../src/driver/release.ts"
 import { isObject, sameData } from "../../../src/engine/data.ts"

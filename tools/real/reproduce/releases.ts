@@ -7,9 +7,9 @@ import { parseReleaseName } from "../../../src/formats/spec/release-names.ts"
 import { readBaselineValues } from "../../../src/formats/trace/baseline.ts"
 import type { Trace } from "../../../src/formats/trace/read.ts"
 import { newestBaseline } from "../../../src/formats/trace/trace.ts"
-import { checkRelease, findRunnableRelease } from "../../real-servers/releases.ts"
 import { invariant } from "../../../src/support/errors.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
+import { checkRelease, findRunnableRelease } from "../../real-servers/releases.ts"
 import { type ConfigDifference, findConfigDifferences, modeOf } from "./release-model.ts"
 
 /** The profile that has the rules of a release. */

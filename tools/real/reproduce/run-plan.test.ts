@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { requirePlan, traceOf, uncleanElection } from "../../../test/helpers/real-replay/reproduction-traces.ts"
 import type { PartitionView, RecordedRound } from "../../../src/driver/instance/recording.ts"
+import { requirePlan, traceOf, uncleanElection } from "../../../test/helpers/real-replay/reproduction-traces.ts"
 import { type ReproductionResult, runPlan } from "./run-plan.ts"
 
 const plan = requirePlan(traceOf("acknowledged-records-survive", uncleanElection, { uncleanElection: "on" }))

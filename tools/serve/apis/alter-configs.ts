@@ -1,5 +1,5 @@
-import { groupBy } from "../../../src/support/collections.ts"
 import type { SettingScope } from "../../../src/deployment/kafka-settings/catalogue.ts"
+import { groupBy } from "../../../src/support/collections.ts"
 import { type ApiResponse, type BrokerRequestContext, defineApi, errorFields, forwardToController } from "../api.ts"
 import type { ClusterServer } from "../server.ts"
 import {

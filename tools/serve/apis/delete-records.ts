@@ -1,5 +1,4 @@
 import type { Replica } from "../../../src/model/broker/replica/state.ts"
-import { findDeletionEnd, lowWatermark } from "../model/delete-records.ts"
 import {
   type BrokerRequestContext,
   defineApi,
@@ -9,6 +8,7 @@ import {
   type ServedErrorName,
   toErrorCode,
 } from "../api.ts"
+import { findDeletionEnd, lowWatermark } from "../model/delete-records.ts"
 import { distinctPartitions } from "../partition-lists.ts"
 import { rememberTimes } from "../record-times.ts"
 import { isInternal } from "../topics.ts"

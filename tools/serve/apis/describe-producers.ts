@@ -1,5 +1,5 @@
-import { readActiveProducers } from "../model/active-producers.ts"
 import { defineApi, findPartition, toErrorCode } from "../api.ts"
+import { readActiveProducers } from "../model/active-producers.ts"
 import { timeOfBatch } from "../record-times.ts"
 import { isInternal, validateTopicName } from "../topics.ts"
 

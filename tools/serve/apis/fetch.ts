@@ -3,7 +3,6 @@ import type { PartitionName } from "../../../src/model/broker/ids.ts"
 import { skipGap } from "../../../src/model/broker/replica/gaps.ts"
 import { serveFollowerFetch } from "../../../src/model/broker/replica/serve-follower.ts"
 import type { Replica } from "../../../src/model/broker/replica/state.ts"
-import { stableEndOf, transactionIndexOf } from "../model/transaction-index.ts"
 import type { KafkaResponses, Sparse } from "../../wire/kafka/messages.ts"
 import {
   type ApiRequest,
@@ -16,6 +15,7 @@ import {
   viewAtIsolation,
 } from "../api.ts"
 import { segmentEnd } from "../cleanup/segments.ts"
+import { stableEndOf, transactionIndexOf } from "../model/transaction-index.ts"
 import { distinctPartitions, findLog } from "../partition-lists.ts"
 import { isInternal } from "../topics.ts"
 import { reportedEnd } from "../transactions.ts"

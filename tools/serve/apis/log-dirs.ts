@@ -1,5 +1,5 @@
-import type { Replica } from "../../../src/model/broker/replica/state.ts"
 import { splitList } from "../../../src/deployment/kafka-settings/values.ts"
+import type { Replica } from "../../../src/model/broker/replica/state.ts"
 import { type BrokerRequestContext, defineApi, findPartition, type ServedErrorName, toErrorCode } from "../api.ts"
 import { distinctPartitions } from "../partition-lists.ts"
 import { topicsAt } from "../topic-index.ts"

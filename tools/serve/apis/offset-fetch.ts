@@ -1,5 +1,4 @@
 import type { GroupResponse } from "../../../src/model/groups/coordinator/requests.ts"
-import type { ServedOffsetCommit } from "../model/group-shard.ts"
 import {
   type ApiRequest,
   type ApiResponse,
@@ -9,6 +8,7 @@ import {
   toErrorCode,
 } from "../api.ts"
 import { callGroupCoordinator, toWireAssignment } from "../groups.ts"
+import type { ServedOffsetCommit } from "../model/group-shard.ts"
 import { topicsToFetch } from "../offset-topics.ts"
 
 /** Version 0 read from ZooKeeper. */

@@ -3,11 +3,11 @@
 // the offsets that passed its checks. A group is created by a plain commit without offsets.
 
 import type { PendingCommit } from "../../../src/model/groups/coordinator/records.ts"
-import type { ServedOffsetCommit } from "../model/group-shard.ts"
 import { offsetsLog, type TxnLogRecord } from "../../../src/model/transactions/entries.ts"
 import { defineApi } from "../api.ts"
 import { commitWith } from "../commits.ts"
 import { callGroupCoordinator, groupAtBroker, groupWriteMs, hasOldCoordinator } from "../groups.ts"
+import type { ServedOffsetCommit } from "../model/group-shard.ts"
 import { senderOf, writeInTransaction } from "../transactions.ts"
 
 export const serveTxnOffsetCommit = defineApi("TxnOffsetCommit", [0, 6], (request, context) =>

@@ -1,8 +1,8 @@
 import type { Replica } from "../../../src/model/broker/replica/state.ts"
-import type { CleanableBatch } from "../model/compacted-log.ts"
 import { cached } from "../../../src/support/collections.ts"
 import { isData, largestTime, type WireBatch } from "../../wire/kafka/records/batch.ts"
 import { readBatches, writeBatches } from "../../wire/kafka/records.ts"
+import type { CleanableBatch } from "../model/compacted-log.ts"
 import type { BatchStore } from "../store.ts"
 
 /**

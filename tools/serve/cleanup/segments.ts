@@ -2,8 +2,8 @@
 // clients can see their boundaries.
 
 import type { Replica } from "../../../src/model/broker/replica/state.ts"
-import { directoryOf } from "../model/log-cleaner.ts"
 import { cached } from "../../../src/support/collections.ts"
+import { directoryOf } from "../model/log-cleaner.ts"
 import type { BatchStore } from "../store.ts"
 import type { LogCleanupPolicy } from "./policy.ts"
 

@@ -1,6 +1,6 @@
-import type { ClusterStatus, EnsembleStatus, GroupStatus } from "../index.ts"
 import { joinTruncated } from "../../../src/support/nearest.ts"
 import { escapeControlCharacters } from "../../../src/support/printable.ts"
+import type { ClusterStatus, EnsembleStatus, GroupStatus } from "../index.ts"
 
 /** One line for each part of a cluster or an ensemble, by its subject. */
 export const statusLines = (status: ClusterStatus | EnsembleStatus): ReadonlyMap<string, string> =>

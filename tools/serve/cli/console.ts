@@ -1,9 +1,9 @@
 import { createInterface } from "node:readline"
 import { setTimeout as sleep } from "node:timers/promises"
-import type { ServedCluster, ServedEnsemble } from "../index.ts"
-import { QuorateError } from "../../../src/support/errors.ts"
 import { exitInterrupted } from "../../../src/cli/exit.ts"
 import type { Io } from "../../../src/cli/io.ts"
+import { QuorateError } from "../../../src/support/errors.ts"
+import type { ServedCluster, ServedEnsemble } from "../index.ts"
 import { formatChanges, formatStatus, statusLines } from "./changes.ts"
 
 /** The status is polled for changes, often enough to look immediate. */

@@ -1,9 +1,9 @@
+import { type parse, parseOneOf } from "../../../src/cli/input/arguments.ts"
+import { groupBy } from "../../../src/support/collections.ts"
+import { splitAddress } from "../../wire/url.ts"
 import type { ClusterOptions, ListenerOptions, ServedCluster } from "../index.ts"
 import { securityProtocols } from "../options.ts"
 import { refuse } from "../usage.ts"
-import { groupBy } from "../../../src/support/collections.ts"
-import { splitAddress } from "../../wire/url.ts"
-import { type parse, parseOneOf } from "../../../src/cli/input/arguments.ts"
 import { readPemFile } from "./pem-file.ts"
 
 /** The options that say how clients reach a cluster. */

@@ -1,11 +1,11 @@
+import { type parse, parseWholeNumber } from "../../../src/cli/input/arguments.ts"
+import { groupBy } from "../../../src/support/collections.ts"
+import { flagError } from "../../../src/support/option-error.ts"
 import { withClusterFiles } from "../cluster-files.ts"
 import { describeIgnored } from "../given-settings.ts"
 import { sizeLimits } from "../options.ts"
 import { parseSettings } from "../pasted-settings.ts"
 import type { ClusterOptions, TopicOptions } from "../types.ts"
-import { groupBy } from "../../../src/support/collections.ts"
-import { flagError } from "../../../src/support/option-error.ts"
-import { type parse, parseWholeNumber } from "../../../src/cli/input/arguments.ts"
 import { readEnsembleSettings, sortSettingsFiles } from "./settings-file.ts"
 
 /** The options that describe a served cluster. */

@@ -10,10 +10,10 @@ import { type InputSource, readSources } from "../../../src/deployment/files/sou
 import { decodeInput } from "../../../src/deployment/files/text.ts"
 import { isToolOutput } from "../../../src/deployment/files/tools/outputs.ts"
 import { withPrintableErrors } from "../../../src/deployment/read-clusters.ts"
-import { isDocument, parseSettings } from "../pasted-settings.ts"
 import { QuorateError } from "../../../src/support/errors.ts"
 import { readBytes } from "../../../src/support/file.ts"
 import type { InterpolatedText, VariableScope } from "../../../src/support/interpolation.ts"
+import { isDocument, parseSettings } from "../pasted-settings.ts"
 
 export interface SettingsFiles {
   /** The files and folders of a cluster. */

@@ -2,7 +2,12 @@ import type { Action } from "../../../src/engine/model.ts"
 import { listSteps } from "../../../src/engine/walk.ts"
 import { linkName } from "../../../src/model/network/state.ts"
 import { commit } from "../../../src/model/zookeeper/atomic/broadcast.ts"
-import { electLeader, followerJoins, followerLeaves, leaderStepsDown } from "../../../src/model/zookeeper/atomic/election.ts"
+import {
+  electLeader,
+  followerJoins,
+  followerLeaves,
+  leaderStepsDown,
+} from "../../../src/model/zookeeper/atomic/election.ts"
 import { nextZxid } from "../../../src/model/zookeeper/atomic/next-zxid.ts"
 import { applyCommitted } from "../../../src/model/zookeeper/atomic/requests.ts"
 import { serveConnect } from "../../../src/model/zookeeper/atomic/serve-connect.ts"

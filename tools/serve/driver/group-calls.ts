@@ -5,12 +5,12 @@ import type { ConsumerCodec, GroupContext } from "../../../src/model/groups/coor
 import type { GroupEntry, PendingCommit } from "../../../src/model/groups/coordinator/records.ts"
 import type { GroupInput, GroupResponse } from "../../../src/model/groups/coordinator/requests.ts"
 import type { MetadataImage } from "../../../src/model/kraft/state.ts"
-import type { ServedModel } from "../model/cluster.ts"
-import { GroupShard, type GroupShardContext, type ServedOffsetCommit } from "../model/group-shard.ts"
 import { findChangedKeys } from "../../../src/model/tables.ts"
 import { offsetsLog } from "../../../src/model/transactions/entries.ts"
 import type { TransactionError } from "../../../src/model/transactions/requests.ts"
 import { cached } from "../../../src/support/collections.ts"
+import type { ServedModel } from "../model/cluster.ts"
+import { GroupShard, type GroupShardContext, type ServedOffsetCommit } from "../model/group-shard.ts"
 import { PendingRequests } from "./pending-requests.ts"
 
 interface Host {

@@ -2,10 +2,10 @@ import type { BrokerAndPartition } from "../../../src/model/broker/actions/parti
 import type { PartitionName } from "../../../src/model/broker/ids.ts"
 import { replicaName } from "../../../src/model/broker/names.ts"
 import { startLogAt } from "../../../src/model/broker/replica/log.ts"
+import { invariant } from "../../../src/support/errors.ts"
 import { forgetProducers } from "../model/active-producers.ts"
 import type { ServedModel, ServedReplica } from "../model/cluster.ts"
 import { applyCleaning, type CleaningResult } from "../model/compacted-log.ts"
-import { invariant } from "../../../src/support/errors.ts"
 
 /**
  * The steps by which one replica drops old data. A server chooses them, because only it knows sizes, times and keys.

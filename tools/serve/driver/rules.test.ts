@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
-import { type Events, newServedRun } from "../../../test/helpers/serve/served-run.ts"
-import { ruleChoices } from "../../../src/formats/spec/choices.ts"
-import type { ServedRules } from "../model/cluster.ts"
 import { findBuiltInSystem } from "../../../src/driver/release.ts"
+import { ruleChoices } from "../../../src/formats/spec/choices.ts"
+import { type Events, newServedRun } from "../../../test/helpers/serve/served-run.ts"
+import type { ServedRules } from "../model/cluster.ts"
 import { resolveServedRules, servedSystems, withoutEffect } from "./rules.ts"
 
 const choices = servedSystems.flatMap((name) => ruleChoices(findBuiltInSystem(name)))

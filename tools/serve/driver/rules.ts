@@ -3,6 +3,7 @@
 // Kafka, and `--set` overrides them. A choice that a served cluster would ignore is rejected, so that nobody believes
 // that they are testing against a rule that has no effect.
 
+import { findBuiltInSystem, findReleaseProfile } from "../../../src/driver/release.ts"
 import { ruleChoices } from "../../../src/formats/spec/choices.ts"
 import { applyOverrides } from "../../../src/formats/spec/overrides.ts"
 import type { CompactionConfig } from "../../../src/model/compaction/config.ts"
@@ -10,10 +11,9 @@ import type { GroupsConfig } from "../../../src/model/groups/config.ts"
 import { consumerBehaviour } from "../../../src/model/groups/consumer/behaviour.ts"
 import type { KraftClusterConfig } from "../../../src/model/kraft/config.ts"
 import { splitWords } from "../../../src/model/schedule.ts"
-import { createServedRules, type ServedRules } from "../model/cluster.ts"
 import { QuorateError } from "../../../src/support/errors.ts"
 import { formatSuggestion } from "../../../src/support/nearest.ts"
-import { findBuiltInSystem, findReleaseProfile } from "../../../src/driver/release.ts"
+import { createServedRules, type ServedRules } from "../model/cluster.ts"
 
 /** The models whose rules a served cluster runs. */
 export const servedSystems = ["kraft", "consumer-groups", "compaction"] as const

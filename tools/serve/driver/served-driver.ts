@@ -6,6 +6,8 @@ import type { ControllerDecision, ControllerError } from "../../../src/model/kra
 import { diffMetadata } from "../../../src/model/kraft/metadata-delta.ts"
 import type { MetadataImage } from "../../../src/model/kraft/state.ts"
 import { linkName, type ProcessName } from "../../../src/model/network/state.ts"
+import { offsetsLog, type TxnMarker } from "../../../src/model/transactions/entries.ts"
+import { cached } from "../../../src/support/collections.ts"
 import {
   type ClusterSizes,
   createServedModel,
@@ -15,8 +17,6 @@ import {
 } from "../model/cluster.ts"
 import type { ServedOffsetCommit } from "../model/group-shard.ts"
 import { cleanLogs } from "../model/log-cleaner.ts"
-import { offsetsLog, type TxnMarker } from "../../../src/model/transactions/entries.ts"
-import { cached } from "../../../src/support/collections.ts"
 import { ControlPlaneDriver } from "./control.ts"
 import { GroupRequestDriver } from "./group-calls.ts"
 import { LogCleanup } from "./log-cleanup.ts"

@@ -5,10 +5,10 @@ import type { ReplicaPair } from "../../../src/model/broker/actions/participants
 import type { LaggingFollowers } from "../../../src/model/broker/actions/replication/shrink-isr.ts"
 import type { BrokerId, PartitionName } from "../../../src/model/broker/ids.ts"
 import type { VoterId } from "../../../src/model/kraft/quorum/voters.ts"
-import type { ServedModel, ServedState } from "../model/cluster.ts"
 import type { CoordinatorAndId } from "../../../src/model/transactions/coordinator/writes.ts"
 import type { CallName } from "../../../src/model/transactions/state.ts"
 import { invariant } from "../../../src/support/errors.ts"
+import type { ServedModel, ServedState } from "../model/cluster.ts"
 
 type OfBroker = { readonly broker: BrokerId }
 type OfPartition = { readonly partition: PartitionName }

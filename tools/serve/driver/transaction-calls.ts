@@ -1,6 +1,4 @@
 import type { BrokerId } from "../../../src/model/broker/ids.ts"
-import type { ServedModel } from "../model/cluster.ts"
-import { rejectAtRest, rejectOnArrival } from "../model/retriable-errors.ts"
 import { send } from "../../../src/model/transactions/calls.ts"
 import { isBusy } from "../../../src/model/transactions/coordinator/decision.ts"
 import { newIdentity } from "../../../src/model/transactions/coordinator/init-producer-id.ts"
@@ -15,6 +13,8 @@ import type {
 import { forgetEndedLeaderships } from "../../../src/model/transactions/resignations.ts"
 import type { CallName } from "../../../src/model/transactions/state.ts"
 import { outsideCall } from "../../../src/model/transactions/transactions.ts"
+import type { ServedModel } from "../model/cluster.ts"
+import { rejectAtRest, rejectOnArrival } from "../model/retriable-errors.ts"
 import { PendingRequests } from "./pending-requests.ts"
 import { type ServedSteps, tryStep } from "./steps.ts"
 

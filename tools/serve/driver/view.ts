@@ -11,8 +11,8 @@ import { newestVersion } from "../../../src/model/kraft/metadata-log.ts"
 import { lastVersionOf, type Voter, type VoterId, voterIn } from "../../../src/model/kraft/quorum/voters.ts"
 import type { MetadataImage } from "../../../src/model/kraft/state.ts"
 import { connected } from "../../../src/model/network/channels.ts"
-import { outsideClient, type ServedModel } from "../model/cluster.ts"
 import type { TxnCoordinator } from "../../../src/model/transactions/state.ts"
+import { outsideClient, type ServedModel } from "../model/cluster.ts"
 import { isPossible, type ServedEvents } from "./steps.ts"
 
 /** The metadata log and its readers. Each offset is one past the last batch, as in DescribeQuorum. */

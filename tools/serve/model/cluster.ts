@@ -1,6 +1,5 @@
 import type { Draft } from "immer"
 import type { Action } from "../../../src/engine/model.ts"
-import { invariant } from "../../../src/support/errors.ts"
 import { removeLaggingFollowers } from "../../../src/model/broker/actions/replication/shrink-isr.ts"
 import type { Kafka } from "../../../src/model/broker/config.ts"
 import type { PartitionName, ReplicaName } from "../../../src/model/broker/ids.ts"
@@ -31,9 +30,14 @@ import { partitionActions } from "../../../src/model/transactions/partition/acti
 import { deletedTopicActions } from "../../../src/model/transactions/replicated/deleted-topics.ts"
 import { replicaLogs } from "../../../src/model/transactions/replicated/logs.ts"
 import type { TransactionalState } from "../../../src/model/transactions/state.ts"
-import { createTransactionSetup, isOutsideCall, type TransactionSetup } from "../../../src/model/transactions/transactions.ts"
+import {
+  createTransactionSetup,
+  isOutsideCall,
+  type TransactionSetup,
+} from "../../../src/model/transactions/transactions.ts"
 import { initialVersions } from "../../../src/model/transactions/versions.ts"
 import { upTo } from "../../../src/model/up-to.ts"
+import { invariant } from "../../../src/support/errors.ts"
 
 /*
  * A served cluster has the state and the actions of the model `kraft` with transactions. But its clients are outside the model, so

@@ -11,7 +11,11 @@ import {
   storeGroup,
   unknownGroup,
 } from "../../../src/model/groups/coordinator/records.ts"
-import type { AddressedGroupResponse, GroupInput, TopicsDeleted } from "../../../src/model/groups/coordinator/requests.ts"
+import type {
+  AddressedGroupResponse,
+  GroupInput,
+  TopicsDeleted,
+} from "../../../src/model/groups/coordinator/requests.ts"
 import {
   type CoordinatorShard,
   checkPendingCommit,

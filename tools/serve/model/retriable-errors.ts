@@ -1,4 +1,3 @@
-import { invariant } from "../../../src/support/errors.ts"
 import type { BrokerId } from "../../../src/model/broker/ids.ts"
 import { decideRequest } from "../../../src/model/transactions/coordinator/actions.ts"
 import { createDecisionContext, findRetriableError } from "../../../src/model/transactions/coordinator/writes.ts"
@@ -13,6 +12,7 @@ import {
   type WriteTxnMarkers,
 } from "../../../src/model/transactions/requests.ts"
 import type { TxnCall } from "../../../src/model/transactions/state.ts"
+import { invariant } from "../../../src/support/errors.ts"
 import type { ServedModel } from "./cluster.ts"
 
 /*

@@ -1,6 +1,10 @@
 // Builds the entries of a DescribeConfigs response, with their sources and synonyms.
 
-import { baseName, type SettingDefinition, type SettingScope } from "../../../src/deployment/kafka-settings/catalogue.ts"
+import {
+  baseName,
+  type SettingDefinition,
+  type SettingScope,
+} from "../../../src/deployment/kafka-settings/catalogue.ts"
 import { normalizeValue, splitList, types } from "../../../src/deployment/kafka-settings/values.ts"
 import { allBrokers, type ServedSettings, type SettingOverrides, type SourcedValue, sources } from "../settings.ts"
 

@@ -1,10 +1,14 @@
 // Builds the static broker settings with which a served cluster starts, from the user's and from defaults for tests.
 
-import { toRelease } from "../../../src/driver/release-facts.ts"
-import { type KafkaDefaults, kafkaDefaults, recommendedSettings } from "../../../src/model/broker/known-settings/defaults.ts"
-import { QuorateError } from "../../../src/support/errors.ts"
 import { loadCatalogue, loadTable } from "../../../src/deployment/kafka-settings/catalogue.ts"
 import { validateValue } from "../../../src/deployment/kafka-settings/values.ts"
+import { toRelease } from "../../../src/driver/release-facts.ts"
+import {
+  type KafkaDefaults,
+  kafkaDefaults,
+  recommendedSettings,
+} from "../../../src/model/broker/known-settings/defaults.ts"
+import { QuorateError } from "../../../src/support/errors.ts"
 import { releaseOf } from "../releases.ts"
 import type { ServerPlan } from "../server.ts"
 import {

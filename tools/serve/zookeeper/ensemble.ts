@@ -1,5 +1,5 @@
-import { EnsembleDriver, newDeleteWrite } from "../driver/ensemble.ts"
 import { listEmptiedContainers } from "../../../src/model/zookeeper/served/nodes.ts"
+import { EnsembleDriver, newDeleteWrite } from "../driver/ensemble.ts"
 import { ActiveFaults } from "../faults/active.ts"
 import { RequestWatchers } from "../faults/watchers.ts"
 import { ServerHost } from "../host.ts"

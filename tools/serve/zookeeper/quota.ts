@@ -1,8 +1,8 @@
 // Limits the number and the size of the znodes of a served ensemble.
 
-import type { TxnAdmissionCheck } from "../driver/ensemble.ts"
 import { contentOf } from "../../../src/model/zookeeper/served/nodes.ts"
 import type { Znode } from "../../../src/model/zookeeper/state.ts"
+import type { TxnAdmissionCheck } from "../driver/ensemble.ts"
 import type { ServerHost } from "../host.ts"
 
 /**

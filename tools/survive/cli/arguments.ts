@@ -1,10 +1,7 @@
-import { lossNames } from "../../../src/commands/survive/findings.ts"
-import { type LiveOptions, optionLimits } from "../../../src/commands/survive/options.ts"
-import { checkBugId } from "../../../src/deployment/known-bugs.ts"
-import { QuorateError } from "../../../src/support/errors.ts"
-import { formatSuggestion } from "../../../src/support/nearest.ts"
-import { flagError } from "../../../src/support/option-error.ts"
 import { parse, parseDuration, parseNames, parseWholeNumber, reportOptions } from "../../../src/cli/input/arguments.ts"
+import { parseAccepted } from "../../../src/cli/survive/accepted.ts"
+import { type LiveOptions, optionLimits } from "../../../src/commands/survive/options.ts"
+import { QuorateError } from "../../../src/support/errors.ts"
 
 export const parseSurviveArguments = (args: readonly string[]) =>
   parse("survive", args, {
@@ -32,18 +29,6 @@ export const parseSurviveArguments = (args: readonly string[]) =>
   })
 
 export type SurviveFlags = ReturnType<typeof parseSurviveArguments>["values"]
-
-export function parseAccepted(names: readonly string[]): Pick<LiveOptions, "allowedLosses" | "knownBugs"> {
-  const knownBugs = names.filter((name) => !lossNames.includes(name))
-  const unknown = knownBugs.find((id) => checkBugId(id) !== undefined)
-  if (unknown !== undefined)
-    throw flagError(
-      "accept",
-      `expected the id of a known bug or the name of a loss, found ${unknown}${formatSuggestion(unknown, lossNames)}`,
-    )
-  const losses = names.filter((name) => lossNames.includes(name))
-  return { allowedLosses: Object.fromEntries(losses.map((name) => [name, ["affected"]])), knownBugs }
-}
 
 const isUrl = (word: string): boolean => /^\w+:\/\//.test(word)
 

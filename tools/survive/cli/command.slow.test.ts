@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
+import type { LossResult } from "../../../src/commands/survive/losses.ts"
 import { described } from "../../../test/helpers/survive/operator-files.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
-import type { LossResult } from "../../../src/commands/survive/losses.ts"
 
 const root = toyRoot()
 const survive = (...words: string[]) => quorate(root, ["survive", ...words])

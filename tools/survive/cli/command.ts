@@ -1,8 +1,3 @@
-import { analyzeInputs, buildReport, type ClusterAnalysis, combineReports } from "../../../src/commands/survive/survive.ts"
-import { analyzeLive } from "../survive-live.ts"
-import { withPrintableErrors } from "../../../src/deployment/read-clusters.ts"
-import { packageRoot } from "../../../src/support/package-root.ts"
-import { version } from "../../../src/support/version.ts"
 import type { CommandContext } from "../../../src/cli/context.ts"
 import { type ExitCode, exitCodes } from "../../../src/cli/exit.ts"
 import type { Io } from "../../../src/cli/io.ts"
@@ -10,10 +5,20 @@ import { writeJunit } from "../../../src/cli/print/junit-report.ts"
 import { checkOutputFiles, writeOutput } from "../../../src/cli/print/output-files.ts"
 import { writePages } from "../../../src/cli/print/page-file.ts"
 import { noteRelease } from "../../../src/cli/print/release-note.ts"
-import { parseSurviveArguments, type SurviveFlags, toSurviveInput } from "./arguments.ts"
 import { toJunitInput } from "../../../src/cli/survive/gate.ts"
-import { surviveHelp } from "./help.ts"
 import { formatSurviveReport } from "../../../src/cli/survive/lines.ts"
+import {
+  analyzeInputs,
+  buildReport,
+  type ClusterAnalysis,
+  combineReports,
+} from "../../../src/commands/survive/survive.ts"
+import { withPrintableErrors } from "../../../src/deployment/read-clusters.ts"
+import { packageRoot } from "../../../src/support/package-root.ts"
+import { version } from "../../../src/support/version.ts"
+import { analyzeLive } from "../survive-live.ts"
+import { parseSurviveArguments, type SurviveFlags, toSurviveInput } from "./arguments.ts"
+import { surviveHelp } from "./help.ts"
 import { buildSurvivePage } from "./page.ts"
 import { formatSarif } from "./sarif.ts"
 import { saveTimelines } from "./save-timelines.ts"
@@ -38,7 +43,7 @@ function printResults(analyses: readonly ClusterAnalysis[], values: SurviveFlags
   const folder = values["trace-dir"]
   if (folder !== undefined)
     for (const line of saveTimelines(analyses, folder, io)) (values.json === true ? io.err : io.out)(line)
-  if (values.html !== undefined) writePages(values.html, analyses.map(buildSurvivePage), io)
+  if (values.html !== undefined) writePages(values.html, analyses.map(buildSurvivePage), io, "survive")
   if (values.sarif !== undefined) writeOutput(values.sarif, formatSarif(analyses, version(packageRoot)), io)
   writeJunit(
     values.junit,

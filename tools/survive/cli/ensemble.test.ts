@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { analyzeInputs } from "../../../src/commands/survive/survive.ts"
 import {
   compose,
   kraftNodes,
@@ -7,7 +8,6 @@ import {
   zooServers,
 } from "../../../test/helpers/survive/operator-files.ts"
 import { anyBroker, survive, three } from "../../../test/helpers/survive/survive-command.ts"
-import { analyzeInputs } from "../../../src/commands/survive/survive.ts"
 import { buildSurvivePage } from "./page.ts"
 
 const listOf = (...ids: readonly number[]): string => ids.map((id) => `server.${id}=z${id}:2888:3888\n`).join("")

@@ -1,11 +1,3 @@
-import type { FailureRow } from "../../../src/commands/survive/rows.ts"
-import type { SurvivalEvent } from "../../../src/commands/survive/runs/timeline-event.ts"
-import type { ClusterAnalysis } from "../../../src/commands/survive/survive.ts"
-import { formatLocation } from "../../../src/deployment/files/setting.ts"
-import { labelBlankLanes } from "../../../src/formats/picture/blank-lanes.ts"
-import { findLanes } from "../../../src/formats/picture/lanes.ts"
-import type { FailureTable, SurvivalFinding, SurvivalTimeline, SurvivePage } from "../../../src/page/page-data.ts"
-import { joinTruncated } from "../../../src/support/nearest.ts"
 import { describeAdvice } from "../../../src/cli/survive/advice.ts"
 import { describeRisk } from "../../../src/cli/survive/at-risk.ts"
 import { describeDowntime } from "../../../src/cli/survive/downtime.ts"
@@ -20,6 +12,15 @@ import {
   listVerdictStatements,
   type Statement,
 } from "../../../src/cli/survive/verdicts.ts"
+import type { FailureRow } from "../../../src/commands/survive/rows.ts"
+import type { SurvivalEvent } from "../../../src/commands/survive/runs/timeline-event.ts"
+import type { ClusterAnalysis } from "../../../src/commands/survive/survive.ts"
+import { formatLocation } from "../../../src/deployment/files/setting.ts"
+import { labelBlankLanes } from "../../../src/formats/picture/blank-lanes.ts"
+import { findLanes } from "../../../src/formats/picture/lanes.ts"
+import type { SurvivalFinding, SurvivalTimeline } from "../../../src/page/page-data.ts"
+import { joinTruncated } from "../../../src/support/nearest.ts"
+import type { FailureTable, SurvivePage } from "../page/data.ts"
 
 /** A page lists so many settings and topics. `--json` has all of them. */
 const listedMost = 500

@@ -1,10 +1,10 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
+import { readTrace } from "../../../src/formats/trace/read.ts"
 import { requirePlan } from "../../../test/helpers/real-replay/reproduction-traces.ts"
 import { survive } from "../../../test/helpers/survive/survive-command.ts"
 import { toyRoot } from "../../../test/helpers/toy-io.ts"
-import { readTrace } from "../../../src/formats/trace/read.ts"
 
 test("the timeline of a requirement becomes a trace that can be staged", () => {
   const folder = join(toyRoot(), "stories")

@@ -2,21 +2,16 @@ import { createHash } from "node:crypto"
 import { mkdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { Document, visit } from "yaml"
+import type { Io } from "../../../src/cli/io.ts"
+import { attemptOutput } from "../../../src/cli/print/output-files.ts"
 import type { SurvivalEvent } from "../../../src/commands/survive/runs/timeline-event.ts"
 import { describeLoss } from "../../../src/commands/survive/sentences.ts"
 import type { ClusterAnalysis } from "../../../src/commands/survive/survive.ts"
-import {
-  chooseCommand,
-  type TimelineEnding,
-  timelineToIncident,
-  timelineToTrace,
-} from "../timeline-trace.ts"
 import { listCheckedVerdicts } from "../../../src/commands/survive/verdict.ts"
 import { saveTrace } from "../../../src/formats/trace/write.ts"
 import { formatCommandLine } from "../../../src/support/command-line.ts"
 import { wrapText } from "../../../src/support/text.ts"
-import type { Io } from "../../../src/cli/io.ts"
-import { attemptOutput } from "../../../src/cli/print/output-files.ts"
+import { chooseCommand, type TimelineEnding, timelineToIncident, timelineToTrace } from "../timeline-trace.ts"
 
 interface TitledTimeline {
   readonly title: string

@@ -1,7 +1,7 @@
 import { Heading, Notes } from "../../../src/page/heading.tsx"
-import type { FailureTable, SurvivePage } from "../../../src/page/page-data.ts"
 import { type Choice, Findings, useStoryChoice } from "../../../src/page/story-choice.tsx"
 import { TimelineView } from "../../../src/page/survival-timeline.tsx"
+import type { FailureTable, SurvivePage } from "./data.ts"
 
 /** The page of what a cluster survives: a table of failures, and the timeline that was chosen as a diagram. */
 export function SurviveView({ page }: { readonly page: SurvivePage }) {

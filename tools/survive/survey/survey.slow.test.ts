@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest"
+import { survive } from "../../../src/commands/survive/survive.ts"
 import {
   type FakeBroker,
   fakeBroker,
@@ -8,7 +9,6 @@ import {
 } from "../../../test/helpers/serve/fake-broker.ts"
 import { fileIn, quorate, quorateLive, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { errorCode } from "../../wire/kafka/errors.ts"
-import { survive } from "../../../src/commands/survive/survive.ts"
 import { surviveLive } from "../survive-live.ts"
 import { survey } from "./survey.ts"
 

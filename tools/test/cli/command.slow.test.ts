@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
+import type { Io } from "../../../src/cli/io.ts"
+import { packageRoot } from "../../../src/support/package-root.ts"
 import { type FakeZooKeeper, startFakeZooKeeper } from "../../../test/helpers/fake-zookeeper/index.ts"
 import { fileIn, quorate, quorateLive, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { liveSystems, selectRules } from "../catalog.ts"
-import { packageRoot } from "../../../src/support/package-root.ts"
-import type { Io } from "../../../src/cli/io.ts"
 
 const root = toyRoot()
 const run = (words: readonly string[], changes?: Partial<Io>) => quorateLive(root, ["test", ...words], changes)

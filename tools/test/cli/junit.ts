@@ -1,8 +1,8 @@
+import type { JunitInput } from "../../../src/cli/print/junit-report.ts"
 import { formatDivergence } from "../messages/divergence-lines.ts"
 import { listRemarks, selectShownFeatures, type TestReportView } from "../messages/sentences.ts"
 import { plainStyle } from "../messages/style.ts"
 import type { TestFinding } from "../report.ts"
-import type { JunitInput } from "../../../src/cli/print/junit-report.ts"
 
 /** A suite for each feature, and a case for each rule. */
 export function toJunitInput(tested: TestReportView): JunitInput<TestFinding> {

@@ -1,9 +1,9 @@
-import type { TestReport } from "../report.ts"
-import { listDivergences } from "../verdict.ts"
-import { formatCommandLine } from "../../../src/support/command-line.ts"
-import { wrapText } from "../../../src/support/text.ts"
 import type { Io } from "../../../src/cli/io.ts"
 import type { TestArguments } from "../../../src/cli/test/arguments.ts"
+import { formatCommandLine } from "../../../src/support/command-line.ts"
+import { wrapText } from "../../../src/support/text.ts"
+import type { TestReport } from "../report.ts"
+import { listDivergences } from "../verdict.ts"
 
 type Names = readonly (keyof TestArguments)[]
 

@@ -1,11 +1,11 @@
+import { parseDuration, parseSeed, parseWholeNumber } from "../../../src/cli/input/arguments.ts"
+import { parseFeatures, type TestArguments } from "../../../src/cli/test/arguments.ts"
+import { QuorateError } from "../../../src/support/errors.ts"
 import { type LiveSystem, parseRuleName, selectRules } from "../catalog.ts"
 import { shellFault } from "../concurrent/shell-fault.ts"
 import { readCases } from "../files/cases.ts"
 import { readKnown } from "../files/known.ts"
 import { maxima, type SavedCase, type TestOptions } from "../options.ts"
-import { QuorateError } from "../../../src/support/errors.ts"
-import { parseDuration, parseSeed, parseWholeNumber } from "../../../src/cli/input/arguments.ts"
-import { parseFeatures, type TestArguments } from "../../../src/cli/test/arguments.ts"
 
 /** Reads the options, and the files that they name. */
 export function readOptions(values: TestArguments, system: LiveSystem): TestOptions {

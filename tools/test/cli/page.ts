@@ -1,3 +1,6 @@
+import { markOf } from "../../../src/report/decide.ts"
+import { describeDoubts } from "../../../src/report/text.ts"
+import { formatNumber } from "../../../src/support/text.ts"
 import { markDivergence } from "../messages/divergence-lines.ts"
 import {
   describeCoverage,
@@ -9,11 +12,8 @@ import {
   titles,
 } from "../messages/sentences.ts"
 import { createFeatureRows, featureHeads, ruleMark } from "../messages/table.ts"
-import { failsTest, listDivergences } from "../verdict.ts"
 import type { TestPage } from "../page/data.ts"
-import { markOf } from "../../../src/report/decide.ts"
-import { describeDoubts } from "../../../src/report/text.ts"
-import { formatNumber } from "../../../src/support/text.ts"
+import { failsTest, listDivergences } from "../verdict.ts"
 
 /** The page of a test of a live server. */
 export function createTestPage(tested: TestReportView): TestPage {

@@ -1,9 +1,9 @@
-import { type ListedRule, liveSystems, selectRules } from "../catalog.ts"
-import { formatRuleKind, titles } from "../messages/sentences.ts"
-import { formatCount, wrapText } from "../../../src/support/text.ts"
-import { parseUrl } from "../../wire/url.ts"
 import { createStyles, type Io } from "../../../src/cli/io.ts"
 import { parseFeatures, type TestArguments } from "../../../src/cli/test/arguments.ts"
+import { formatCount, wrapText } from "../../../src/support/text.ts"
+import { parseUrl } from "../../wire/url.ts"
+import { type ListedRule, liveSystems, selectRules } from "../catalog.ts"
+import { formatRuleKind, titles } from "../messages/sentences.ts"
 
 /** `quorate test --rules`: the rules of both systems, or of the one that a word or a URL names. It connects to nothing. */
 export function listRules(given: string | undefined, values: TestArguments, io: Io): number {

@@ -1,11 +1,3 @@
-import { formatCases } from "../files/cases.ts"
-import { formatReport } from "../messages/report-lines.ts"
-import type { TestReportView } from "../messages/sentences.ts"
-import type { TestProgress } from "../options.ts"
-import { testServer } from "../test-server.ts"
-import { escapeControlCharacters } from "../../../src/support/printable.ts"
-import { formatCount } from "../../../src/support/text.ts"
-import { parseUrl } from "../../wire/url.ts"
 import { exitCodes, exitInterrupted } from "../../../src/cli/exit.ts"
 import { createStyles, type Io } from "../../../src/cli/io.ts"
 import { writeJunit } from "../../../src/cli/print/junit-report.ts"
@@ -13,6 +5,14 @@ import { attemptOutput, checkOutputFiles, writeOutput } from "../../../src/cli/p
 import { writePages } from "../../../src/cli/print/page-file.ts"
 import { newProgressLine } from "../../../src/cli/print/progress.ts"
 import type { TestArguments } from "../../../src/cli/test/arguments.ts"
+import { escapeControlCharacters } from "../../../src/support/printable.ts"
+import { formatCount } from "../../../src/support/text.ts"
+import { parseUrl } from "../../wire/url.ts"
+import { formatCases } from "../files/cases.ts"
+import { formatReport } from "../messages/report-lines.ts"
+import type { TestReportView } from "../messages/sentences.ts"
+import type { TestProgress } from "../options.ts"
+import { testServer } from "../test-server.ts"
 import { toJunitInput } from "./junit.ts"
 import { formatNextSteps } from "./next-steps.ts"
 import { readOptions } from "./options.ts"
@@ -44,7 +44,7 @@ function writeReport(tested: TestReportView, values: TestArguments, io: Io): num
       ? JSON.stringify(report, null, 2).split("\n").map(escapeControlCharacters)
       : [...formatReport(tested, style), ...formatNextSteps(report, values, isSaved ? save : undefined, io)]
   io.out(lines.join("\n"))
-  if (html !== undefined) writePages(html, [createTestPage(tested)], io)
+  if (html !== undefined) writePages(html, [createTestPage(tested)], io, "test")
   return report.stoppedBy === "interrupt" ? exitInterrupted : exitCodes[report.verdict]
 }
 

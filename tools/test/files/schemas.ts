@@ -1,10 +1,10 @@
 // Validates the ids and the calls in files of saved cases and of known divergences.
 
 import * as z from "zod"
-import { callArbitrary } from "../../strict/core/cases.ts"
-import { type CommandCall, collectCommands, type StrictCommand } from "../../strict/core/feature.ts"
 import { findNearest } from "../../../src/support/nearest.ts"
 import { truncateLine } from "../../../src/support/text.ts"
+import { callArbitrary } from "../../strict/core/cases.ts"
+import { type CommandCall, collectCommands, type StrictCommand } from "../../strict/core/feature.ts"
 import { type LiveSystem, models, parseRuleName, selectRules } from "../catalog.ts"
 import type { SavedCase } from "../options.ts"
 

@@ -1,7 +1,7 @@
 // Finds the brokers of a cluster, and refuses to test one that has other people's topics, unless the user allows that.
 
-import { printable } from "../../strict/core/text.ts"
 import { QuorateError } from "../../../src/support/errors.ts"
+import { printable } from "../../strict/core/text.ts"
 import { asConnectionError } from "../../wire/connection-error.ts"
 import type { Address } from "../../wire/dial.ts"
 import { requireOneCluster, resolveAddresses } from "../../wire/kafka/addresses.ts"

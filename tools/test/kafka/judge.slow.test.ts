@@ -1,7 +1,8 @@
 import { expect, test } from "vitest"
-import { KafkaRecorder } from "../../../test/helpers/generated/kafka-recorder.ts"
 import { historyOf } from "../../../src/index.ts"
 import { checkResponses } from "../../../src/oracle/history/judge-history.ts"
+import { newRandom } from "../../../src/support/seeded-random.ts"
+import { KafkaRecorder } from "../../../test/helpers/generated/kafka-recorder.ts"
 import { generateCalls } from "../../strict/core/cases.ts"
 import { checkResponse, type ExchangeSteps } from "../../strict/core/exchange.ts"
 import { collectCommands, type StrictCommand } from "../../strict/core/feature.ts"
@@ -12,7 +13,6 @@ import { read } from "../../strict/kafka/logs/reading.ts"
 import { hasOpenTransaction } from "../../strict/kafka/producers/state.ts"
 import type { KafkaCapabilities, StrictKafkaState } from "../../strict/kafka/state.ts"
 import { apis } from "../../wire/kafka/messages.ts"
-import { newRandom } from "../../vectors/vector.ts"
 
 type Commands = ReadonlyMap<string, StrictCommand<StrictKafkaState>>
 

@@ -1,5 +1,6 @@
 import { stripVTControlCharacters } from "node:util"
 import { expect, test } from "vitest"
+import { formatBuild } from "../../../src/support/build-id.ts"
 import {
   brokenGuarantee,
   difference,
@@ -8,7 +9,6 @@ import {
   reportWith,
 } from "../../../test/helpers/test-reports.ts"
 import { colours } from "../../../test/helpers/toy-io.ts"
-import { formatBuild } from "../../../src/support/build-id.ts"
 import { formatReport } from "./report-lines.ts"
 import type { TestReportView } from "./sentences.ts"
 import { plainStyle, type ReportStyle } from "./style.ts"

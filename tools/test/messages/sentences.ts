@@ -1,8 +1,8 @@
 // The sentences of a test's report, shared by its different formats.
 
-import type { StrictRule } from "../../strict/core/rule.ts"
 import { formatBuild } from "../../../src/support/build-id.ts"
 import { formatCount, formatList, formatNumber } from "../../../src/support/text.ts"
+import type { StrictRule } from "../../strict/core/rule.ts"
 import type { TestOptions } from "../options.ts"
 import type { Divergence, FeatureResult, TestReport, VersionUse } from "../report.ts"
 import { listDivergences } from "../verdict.ts"

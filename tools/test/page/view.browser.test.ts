@@ -1,7 +1,14 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { readerOf, textOf } from "../../../test/helpers/page/reading.ts"
-import { brokenGuarantee, difference, htmlOf, nastyReport, reportWith, xmlOf } from "../../../test/helpers/test-reports.ts"
+import {
+  brokenGuarantee,
+  difference,
+  htmlOf,
+  nastyReport,
+  reportWith,
+  xmlOf,
+} from "../../../test/helpers/test-reports.ts"
 import { fileIn } from "../../../test/helpers/toy-io.ts"
 import type { TestReport } from "../report.ts"
 

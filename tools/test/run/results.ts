@@ -1,7 +1,7 @@
 // Turns the counts and divergences of the first phase into the rows and the notes of the report.
 
-import type { StrictFeature } from "../../strict/core/feature.ts"
 import { formatCount } from "../../../src/support/text.ts"
+import type { StrictFeature } from "../../strict/core/feature.ts"
 import type { Divergence, FeatureResult, RuleResult } from "../report.ts"
 import type { TestedServer } from "../server.ts"
 import type { PhaseResults } from "../verdict.ts"

@@ -1,8 +1,8 @@
 // Shrinks the calls of a divergence. Each attempt is a new run against the live server, so none is tried twice.
 
+import { dropChunks } from "../../../src/support/drop-chunks.ts"
 import { callArbitrary } from "../../strict/core/cases.ts"
 import type { CommandCall, CommandGenerator } from "../../strict/core/feature.ts"
-import { dropChunks } from "../../../src/support/drop-chunks.ts"
 
 type Commands = ReadonlyMap<string, CommandGenerator>
 

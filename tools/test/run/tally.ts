@@ -1,6 +1,6 @@
+import { cached } from "../../../src/support/collections.ts"
 import type { CommandCall } from "../../strict/core/feature.ts"
 import type { StrictRule } from "../../strict/core/rule.ts"
-import { cached } from "../../../src/support/collections.ts"
 import type { RuleResult } from "../report.ts"
 import type { BlockedError } from "../server.ts"
 

@@ -1,8 +1,8 @@
 // Checks that a ZooKeeper ensemble is reachable and safe to test, and probes which requests it supports.
 
+import { QuorateError } from "../../../src/support/errors.ts"
 import { printable } from "../../strict/core/text.ts"
 import type { ZooKeeperCapabilities } from "../../strict/zookeeper/state.ts"
-import { QuorateError } from "../../../src/support/errors.ts"
 import { asConnectionError, ConnectionError } from "../../wire/connection-error.ts"
 import { formatAddress } from "../../wire/url.ts"
 import { requests, type ZooKeeperWireRequest } from "../../wire/zookeeper/requests.ts"

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
-import { generateAllowedHistory } from "../../../test/helpers/generated/imagined-zookeeper.ts"
 import { historyOf } from "../../../src/index.ts"
 import { checkResponses } from "../../../src/oracle/history/judge-history.ts"
+import { generateAllowedHistory } from "../../../test/helpers/generated/imagined-zookeeper.ts"
 import { collectCommands } from "../../strict/core/feature.ts"
 import type { ExchangeFields } from "../../strict/core/pattern.ts"
 import { zooKeeperModel } from "../../strict/zookeeper/index.ts"

@@ -1,7 +1,7 @@
-import { generateVectors, vectorSystems } from "../index.ts"
-import { QuorateError } from "../../../src/support/errors.ts"
 import type { CommandContext } from "../../../src/cli/context.ts"
 import { parse, parseOneOf, parseWholeNumber } from "../../../src/cli/input/arguments.ts"
+import { QuorateError } from "../../../src/support/errors.ts"
+import { generateVectors, vectorSystems } from "../index.ts"
 
 const vectorsHelp = `quorate vectors --system kafka|zookeeper
 

@@ -1,8 +1,8 @@
 import { writeFileSync } from "node:fs"
 import { inspect } from "node:util"
 import { describe, expect, test } from "vitest"
-import { fileIn, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { QuorateError } from "../../../src/support/errors.ts"
+import { fileIn, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { type ClientSecurityWithNotes, readAccess } from "./read-access.ts"
 import type { EnvironmentVariables } from "./settings.ts"
 

@@ -1,9 +1,9 @@
 // The settings of one server as Kafka sees them at startup: those that the files state, and the defaults of its release.
 
 import { compareVersions } from "../../../formats/spec/versions.ts"
-import { loadCatalogue } from "../../kafka-settings/catalogue.ts"
 import { placeholder } from "../../files/server-files.ts"
 import { type ConfiguredProcess, connectionSettings, type InputSetting } from "../../files/setting.ts"
+import { loadCatalogue } from "../../kafka-settings/catalogue.ts"
 import { rolesOf, settingOf, splitItems } from "../values.ts"
 
 /** A setting with which a server does not start. `name` may be one that no file states. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { kafkaHistory } from "../../../../test/helpers/generated/kafka-history.ts"
-import { newRandom } from "../../../../tools/vectors/vector.ts"
+import { newRandom } from "../../../support/seeded-random.ts"
 import { checkResponses } from "../judge-history.ts"
 import { historyOf } from "../read/history.ts"
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { type RegisterLine, registerHistory } from "../../../../test/helpers/generated/register-history.ts"
-import { newRandom } from "../../../../tools/vectors/vector.ts"
 import { upTo } from "../../../model/up-to.ts"
+import { newRandom } from "../../../support/seeded-random.ts"
 import { follow } from "../follow/index.ts"
 import { judgeHistory } from "../judge-history.ts"
 import { historyOf } from "../read/history.ts"

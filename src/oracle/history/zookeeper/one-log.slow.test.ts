@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { verdictOn } from "../../../../test/helpers/generated/judge-quickly.ts"
 import { explainedByOneLog } from "../../../../test/helpers/generated/one-log.ts"
 import { type ZooKeeperEvent, zooKeeperHistory } from "../../../../test/helpers/generated/zookeeper-history.ts"
-import { newRandom } from "../../../../tools/vectors/vector.ts"
+import { newRandom } from "../../../support/seeded-random.ts"
 
 const histories = 300
 

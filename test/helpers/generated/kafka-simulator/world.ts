@@ -1,4 +1,4 @@
-import { newRandom, type SeededRandom } from "../../../../tools/vectors/vector.ts"
+import { newRandom, type SeededRandom } from "../../../../src/support/seeded-random.ts"
 import type { Fault, Surprise } from "./names.ts"
 
 /** A client, or work of the server. It yields how long it waits. */

@@ -1,4 +1,4 @@
-import { newRandom } from "../../../../tools/vectors/vector.ts"
+import { newRandom } from "../../../../src/support/seeded-random.ts"
 
 /** Choices that depend on the seed alone. */
 export function newChance(seed: number) {

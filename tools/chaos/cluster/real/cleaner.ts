@@ -1,5 +1,5 @@
-import type { StoredRecord } from "../../../serve/index.ts"
 import { groupBy } from "../../../../src/support/collections.ts"
+import type { StoredRecord } from "../../../serve/index.ts"
 import { isCoordinatorTopic } from "../internal-topics.ts"
 import type { DirectClient } from "./client.ts"
 import { LogMirror } from "./logs.ts"

@@ -1,6 +1,6 @@
-import type { NewRecord, Undo } from "../../../serve/index.ts"
 import { QuorateError } from "../../../../src/support/errors.ts"
 import { describeFileError } from "../../../../src/support/file.ts"
+import type { NewRecord, Undo } from "../../../serve/index.ts"
 import type { ChaosRunContext } from "../../core/run-context.ts"
 import type { ChaosSetup } from "../../options/resolved.ts"
 import type { ChaosCluster } from "../interface.ts"

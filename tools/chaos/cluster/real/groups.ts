@@ -1,5 +1,5 @@
-import type { RunningTimeout } from "../../../serve/index.ts"
 import { cached } from "../../../../src/support/collections.ts"
+import type { RunningTimeout } from "../../../serve/index.ts"
 import { errorCode } from "../../../wire/kafka/errors.ts"
 import type { ChaosCluster, ObservedRequest } from "../interface.ts"
 import { offsetsTopic } from "../internal-topics.ts"

@@ -1,5 +1,5 @@
-import type { StoredRecord } from "../../../serve/index.ts"
 import { cached, groupBy } from "../../../../src/support/collections.ts"
+import type { StoredRecord } from "../../../serve/index.ts"
 import { errorCode } from "../../../wire/kafka/errors.ts"
 import type { KafkaResponses } from "../../../wire/kafka/messages.ts"
 import { readBatches, withoutAborted } from "../../../wire/kafka/records.ts"

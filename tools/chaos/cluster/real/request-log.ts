@@ -1,5 +1,5 @@
-import type { MessageFields } from "../../../serve/index.ts"
 import { formatCount } from "../../../../src/support/text.ts"
+import type { MessageFields } from "../../../serve/index.ts"
 import { findError } from "../../../wire/kafka/errors.ts"
 import type { StructOf } from "../../../wire/kafka/fields.ts"
 import type { Api, apis, KafkaResponses } from "../../../wire/kafka/messages.ts"

@@ -1,5 +1,5 @@
-import type { RunningTimeout } from "../../../serve/index.ts"
 import { cached } from "../../../../src/support/collections.ts"
+import type { RunningTimeout } from "../../../serve/index.ts"
 import { errorName, findError } from "../../../wire/kafka/errors.ts"
 import type { KafkaResponses } from "../../../wire/kafka/messages.ts"
 import type { ObservedRequest } from "../interface.ts"

@@ -1,5 +1,5 @@
-import type { Undo } from "../../../serve/index.ts"
 import { cached } from "../../../../src/support/collections.ts"
+import type { Undo } from "../../../serve/index.ts"
 import type { Address } from "../../../wire/dial.ts"
 import type { ChaosRunContext } from "../../core/run-context.ts"
 import type { RealServers } from "../../types.ts"

@@ -1,5 +1,5 @@
-import { formatCount } from "../../../../src/support/text.ts"
 import { hasGroups } from "../../../../src/support/processes/process-group.ts"
+import { formatCount } from "../../../../src/support/text.ts"
 import type { ConfirmationPlan } from "../../core/confirm.ts"
 import { formatSeconds } from "../../core/events.ts"
 import { type FailedChaosRun, hasPassed } from "../../core/finished-run.ts"

@@ -3,12 +3,7 @@
 
 import type { RecordedOutcome } from "../../../wire/recorder/history.ts"
 import { splitPartitionName, type TopicPartitionName } from "../../../wire/recorder/kafka/calls/call.ts"
-import {
-  createTopic,
-  metadata,
-  type TopicLeaders,
-  topicSettings,
-} from "../../../wire/recorder/kafka/calls/topics.ts"
+import { createTopic, metadata, type TopicLeaders, topicSettings } from "../../../wire/recorder/kafka/calls/topics.ts"
 import type { KafkaRouter } from "../../../wire/recorder/kafka/router.ts"
 import type { TestedBrokers } from "../../kafka/brokers.ts"
 import type { TopicTemplate } from "../../kafka/constraints/constraints.ts"

@@ -1,9 +1,9 @@
 // Translates the model's long-polling fetches and fetch sessions into Kafka's protocol.
 
 import { setTimeout as sleep } from "node:timers/promises"
+import { invariant } from "../../../../src/support/errors.ts"
 import type { StrictResponse } from "../../../strict/core/exchange.ts"
 import type { StrictFetchResponse } from "../../../strict/kafka/operations/logs.ts"
-import { invariant } from "../../../../src/support/errors.ts"
 import type { KafkaCalls } from "../calls.ts"
 import type { KafkaRunLink } from "../link.ts"
 import { buildRequest, fetchOne, readResult, refuseThrottled, selectVersions } from "./fetch.ts"

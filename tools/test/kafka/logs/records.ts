@@ -1,10 +1,6 @@
 // Converts between the records of the model, which are short texts with relative times, and records on the wire.
 
-import type {
-  StrictFetchRequest,
-  StrictFetchResponse,
-  StrictRecord,
-} from "../../../strict/kafka/operations/logs.ts"
+import type { StrictFetchRequest, StrictFetchResponse, StrictRecord } from "../../../strict/kafka/operations/logs.ts"
 import { isData, type NewWireRecord, type WireBatch } from "../../../wire/kafka/records/batch.ts"
 import { readBatches, withoutAborted } from "../../../wire/kafka/records.ts"
 import type { KafkaRunLink } from "../link.ts"

@@ -1,7 +1,4 @@
-import type {
-  StrictProducerIdentity,
-  StrictProducerInstance,
-} from "../../../strict/kafka/operations/producers.ts"
+import type { StrictProducerIdentity, StrictProducerInstance } from "../../../strict/kafka/operations/producers.ts"
 import type { KafkaRunLink } from "../link.ts"
 import { createProducerRequests, type ProducerCalls } from "./requests.ts"
 

@@ -1,10 +1,6 @@
 import * as fc from "fast-check"
 import type { TopicPartitionName } from "../../../../wire/recorder/kafka/calls/call.ts"
-import {
-  fetchLatestCommitted,
-  type ProbedGroup,
-  RecordingConsumer,
-} from "../../../../wire/recorder/kafka/consumer.ts"
+import { fetchLatestCommitted, type ProbedGroup, RecordingConsumer } from "../../../../wire/recorder/kafka/consumer.ts"
 import type { KafkaRouter } from "../../../../wire/recorder/kafka/router.ts"
 import type { RecordingTransactionalProducer } from "../../../../wire/recorder/kafka/transactional-producer.ts"
 import { weighted } from "../../random.ts"

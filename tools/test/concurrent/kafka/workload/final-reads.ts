@@ -11,11 +11,7 @@ import {
   type PartitionPosition,
   produce,
 } from "../../../../wire/recorder/kafka/calls/logs.ts"
-import {
-  fetchLatestCommitted,
-  type ProbedGroup,
-  RecordingConsumer,
-} from "../../../../wire/recorder/kafka/consumer.ts"
+import { fetchLatestCommitted, type ProbedGroup, RecordingConsumer } from "../../../../wire/recorder/kafka/consumer.ts"
 import type { KafkaRouter } from "../../../../wire/recorder/kafka/router.ts"
 import { type PhaseDeadline, startTimer } from "../../deadline.ts"
 

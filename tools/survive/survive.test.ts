@@ -1,14 +1,8 @@
 import { expect, test } from "vitest"
-import {
-  combined,
-  compose,
-  described,
-  kraftNodes,
-  threeReplicas,
-} from "../../../test/helpers/survive/operator-files.ts"
-import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
-import type { SurviveOptions } from "./options.ts"
-import { survive } from "./survive.ts"
+import type { SurviveOptions } from "../../src/commands/survive/options.ts"
+import { survive } from "../../src/commands/survive/survive.ts"
+import { combined, compose, described, kraftNodes, threeReplicas } from "../../test/helpers/survive/operator-files.ts"
+import { fileIn, quorate, toyRoot } from "../../test/helpers/toy-io.ts"
 
 const root = toyRoot()
 const text = compose(kraftNodes([combined, combined, combined], () => threeReplicas))

@@ -1,13 +1,12 @@
 import { expect, test } from "vitest"
-import { loadedCommands } from "../../test/helpers/all-commands.ts"
-import { quorate, toyRoot } from "../../test/helpers/toy-io.ts"
-import { findScenario } from "../formats/spec/find-scenario.ts"
-import { findTrace } from "../formats/trace/find-trace.ts"
-import { packageRoot } from "../support/package-root.ts"
-import { findPlan } from "./check/plan/find-plan.ts"
-import { commands } from "./commands.ts"
-import type { CommandContext } from "./context.ts"
-import { mainHelp } from "./help.ts"
+import { findPlan } from "../src/cli/check/plan/find-plan.ts"
+import type { CommandContext } from "../src/cli/context.ts"
+import { mainHelp } from "../src/cli/help.ts"
+import { findScenario } from "../src/formats/spec/find-scenario.ts"
+import { findTrace } from "../src/formats/trace/find-trace.ts"
+import { packageRoot } from "../src/support/package-root.ts"
+import { commands, loadedCommands } from "../test/helpers/all-commands.ts"
+import { quorate, toyRoot } from "../test/helpers/toy-io.ts"
 
 const root = toyRoot()
 const texts = [mainHelp]

@@ -9,8 +9,8 @@ import {
   threeReplicas,
   withZooKeeper,
   zooServers,
-} from "../../../test/helpers/survive/operator-files.ts"
-import { gate } from "../../../test/helpers/survive/survive-gate.ts"
+} from "../../test/helpers/survive/operator-files.ts"
+import { gate } from "../../test/helpers/survive/survive-gate.ts"
 
 const ids = [1, 2, 3]
 const ZOO_SERVERS = zooServers("z1", "z2", "z3")

@@ -1,6 +1,9 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
+import { exitCodes } from "../../src/cli/exit.ts"
+import { type SurviveReport, survive } from "../../src/commands/survive/survive.ts"
+import { packageRoot } from "../../src/support/package-root.ts"
 import {
   combined,
   compose,
@@ -9,12 +12,9 @@ import {
   service,
   threeReplicas,
   withEnsemble,
-} from "../../../test/helpers/survive/operator-files.ts"
-import { survive as run } from "../../../test/helpers/survive/survive-command.ts"
-import { quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
-import { exitCodes } from "../../cli/exit.ts"
-import { packageRoot } from "../../support/package-root.ts"
-import { type SurviveReport, survive } from "./survive.ts"
+} from "../../test/helpers/survive/operator-files.ts"
+import { survive as run } from "../../test/helpers/survive/survive-command.ts"
+import { quorate, toyRoot } from "../../test/helpers/toy-io.ts"
 
 type Variables = Readonly<Record<string, string | number>>
 

@@ -3,10 +3,10 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { combined, compose, kraftNodes, threeReplicas } from "../../../test/helpers/survive/operator-files.ts"
-import { survive as run, three } from "../../../test/helpers/survive/survive-command.ts"
-import { toyRoot } from "../../../test/helpers/toy-io.ts"
-import { survive } from "./survive.ts"
+import { survive } from "../../src/commands/survive/survive.ts"
+import { combined, compose, kraftNodes, threeReplicas } from "../../test/helpers/survive/operator-files.ts"
+import { survive as run, three } from "../../test/helpers/survive/survive-command.ts"
+import { toyRoot } from "../../test/helpers/toy-io.ts"
 
 const pool = (name: string, role: string, replicas: number): string => `apiVersion: kafka.strimzi.io/v1
 kind: KafkaNodePool

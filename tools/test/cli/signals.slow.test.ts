@@ -3,10 +3,10 @@ import { once } from "node:events"
 import { text } from "node:stream/consumers"
 import { expect, onTestFinished, test } from "vitest"
 import { bundledCommand } from "../../../scripts/bundled-command.ts"
+import { hasProcessTable, listNewerProcesses } from "../../../src/support/processes/descendants.ts"
 import { startFakeZooKeeper } from "../../../test/helpers/fake-zookeeper/index.ts"
 import { exitCodeOf } from "../../../test/helpers/processes.ts"
 import { until } from "../../../test/helpers/time.ts"
-import { hasProcessTable, listNewerProcesses } from "../../support/processes/descendants.ts"
 
 test.each([
   ["SIGINT", 130],

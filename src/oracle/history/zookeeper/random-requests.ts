@@ -1,5 +1,5 @@
-import { parentOf } from "../../src/model/zookeeper/data/tree.ts"
-import type { SeededRandom } from "./vector.ts"
+import { parentOf } from "../../../model/zookeeper/data/tree.ts"
+import type { SeededRandom } from "../../../support/seeded-random.ts"
 
 type Fields = Readonly<Record<string, unknown>>
 

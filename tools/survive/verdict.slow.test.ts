@@ -7,8 +7,8 @@ import {
   threeReplicas,
   withEnsemble,
   withZooKeeper,
-} from "../../../test/helpers/survive/operator-files.ts"
-import { gate } from "../../../test/helpers/survive/survive-gate.ts"
+} from "../../test/helpers/survive/operator-files.ts"
+import { gate } from "../../test/helpers/survive/survive-gate.ts"
 
 const kcat = (audit: string) => `Metadata for all topics (from broker 1: b1:9092/1):
  3 brokers:

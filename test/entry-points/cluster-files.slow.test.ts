@@ -1,22 +1,16 @@
 import { readFileSync, rmSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { expect, test } from "vitest"
-import { systems } from "../../../properties/systems.ts"
-import {
-  compose,
-  described,
-  kraftNodes,
-  threeReplicas,
-  withZooKeeper,
-} from "../../../test/helpers/survive/operator-files.ts"
-import { survive } from "../../../test/helpers/survive/survive-command.ts"
-import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
-import { expectTranscript } from "../../../test/helpers/transcript.ts"
-import { isObstacle } from "../../../tools/real/reproduce/plan.ts"
-import { planOrSubstitute } from "../../../tools/real/reproduce/substitute.ts"
-import { readTrace } from "../../formats/trace/read.ts"
-import { assertRuns, clusterRuns, lostRecords, readScenario, saveIncident, search, simulate } from "../../index.ts"
-import { packageRoot } from "../../support/package-root.ts"
+import { systems } from "../../properties/systems.ts"
+import { readTrace } from "../../src/formats/trace/read.ts"
+import { assertRuns, clusterRuns, lostRecords, readScenario, saveIncident, search, simulate } from "../../src/index.ts"
+import { packageRoot } from "../../src/support/package-root.ts"
+import { isObstacle } from "../../tools/real/reproduce/plan.ts"
+import { planOrSubstitute } from "../../tools/real/reproduce/substitute.ts"
+import { compose, described, kraftNodes, threeReplicas, withZooKeeper } from "../helpers/survive/operator-files.ts"
+import { survive } from "../helpers/survive/survive-command.ts"
+import { fileIn, quorate, toyRoot } from "../helpers/toy-io.ts"
+import { expectTranscript } from "../helpers/transcript.ts"
 
 const root = toyRoot()
 const run = (...words: readonly string[]) => quorate(packageRoot, words, { width: 1_000 }, undefined, systems)

@@ -1,0 +1,43 @@
+// The thread of a command, or one of the other threads of a search. Each loads only the code and the models that it needs.
+import { workerData } from "node:worker_threads"
+import { loadSystems } from "../../properties/load-systems.ts"
+import { drivenModelNames } from "../incidents/model-names.ts"
+import { enableParseCache } from "../support/yaml/parse-cache.ts"
+import { type Commands, nameCommand } from "./commands.ts"
+import { shareLibrary } from "./input/share-library.ts"
+import type { Io } from "./io.ts"
+import { main } from "./main.ts"
+import { compileLate, compileQuickly, enableCompileCache, flushCompileCache } from "./process/compiler.ts"
+import type { WorkerInput } from "./process/messages.ts"
+import { work } from "./process/worker-io.ts"
+
+async function loadAndRun(commands: Commands, argv: readonly string[], io: Io): Promise<number> {
+  const command = commands.get(nameCommand(argv))
+  const run = await command?.load()
+  const needed = command === undefined || argv[0] === "help" ? "none" : command.systems
+  const model = typeof needed === "function" ? await needed(argv.slice(1)) : undefined
+  const systems = needed === "none" ? [] : await loadSystems(model)
+  // Only the models of a cluster or an ensemble have incidents. An input that names no single model may be the files of
+  // a real cluster, which `deployment` reads.
+  const isDriven =
+    typeof needed === "function" && drivenModelNames.some((name) => systems.some((one) => one.name === name))
+  const incidents = isDriven ? await import("../incidents/index.ts") : undefined
+  const deployment = isDriven && model === undefined ? await import("../deployment/index.ts") : undefined
+  flushCompileCache()
+  if (command?.compiler !== "unchanged") compileQuickly()
+  if (command?.compiler === "late") compileLate()
+  const gate = deployment && argv.includes("check") ? await import("./survive/gate.ts") : undefined
+  return main(argv, io, { commands, run, systems, incidents, deployment, gate })
+}
+
+/** `loadLibrary` gives what a user's module gets for `import "quorate"`. */
+export async function runThread(commands: Commands, loadLibrary: () => Promise<object>): Promise<void> {
+  shareLibrary(loadLibrary)
+  if (!process.env.NODE_DISABLE_COMPILE_CACHE) enableParseCache()
+  // Only the thread of a command is started with `workerData`.
+  if (!workerData) return (await import("./search-thread.ts")).awaitTasks()
+  enableCompileCache()
+  await work((argv, io) => loadAndRun(commands, argv, io))
+  // This ends only the thread.
+  if (commands.get(nameCommand((workerData as WorkerInput).argv))?.endsThread) process.exit()
+}

@@ -1,12 +1,20 @@
-// Flaws that a library's own status used to hide, and the faults that only some runs have.
+// Flaws that a library's own status used to hide, the faults that only some runs have, and a flaw for each requirement of Raft.
 
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { type NodeAdapter, type NodeHost, type NodeStatus, type SteppedNode, testImplementation } from "quorate"
+import {
+  type NodeAdapter,
+  type NodeEvent,
+  type NodeHost,
+  type NodeStatus,
+  type SteppedNode,
+  testImplementation,
+} from "quorate"
 import { expect, test } from "vitest"
 import { raftAdapter } from "../../examples/raft/adapter.ts"
 import { productionAdapter } from "../../examples/raft/production-adapter.ts"
-import { changeNodes } from "../helpers/node-runs.ts"
+import { changeNodes, replayEvents } from "../helpers/node-runs.ts"
+import { loadRaft, raftMutants, raftVariants } from "../helpers/raft-mutants.ts"
 import { toyRoot } from "../helpers/toy-io.ts"
 
 const root = toyRoot()
@@ -185,4 +193,57 @@ test("a replay is undecided if the status no longer shows what its rule is about
   const hidden = [showing(() => ({ raft: { terms: [], commitIndex: 0 } })), staysRecovering]
   for (const hides of hidden)
     expect((await testImplementation(changed(forgets, hides), { replay: file })).verdict).toBe("undecided")
+})
+
+type WrittenRun = readonly Omit<NodeEvent, "id">[]
+
+/** Runs of three nodes, for the mutants that a default check finds late or never. */
+const writtenRuns: Readonly<Record<string, WrittenRun>> = {
+  "newer-term-ignored": [
+    { op: "elect", node: 1, peers: [2, 3] },
+    { op: "transferLeadership", node: 1, peers: [3], target: 3, hops: 1 },
+    { op: "recover", node: 1, peers: [2, 3], idle: true },
+  ],
+  "changes-overlap": [
+    { op: "elect", node: 1, peers: [2, 3] },
+    { op: "changeVoters", node: 1, peers: [], add: [4, 5], remove: [] },
+    { op: "changeVoters", node: 1, peers: [4, 5], add: [], remove: [2, 3] },
+    { op: "elect", node: 2, peers: [3], expiresLeases: true },
+  ],
+  // The recovery elects node 3.
+  "lease-survives-transfer": [
+    { op: "recover", node: 1, peers: [2, 3], idle: true },
+    { op: "transferLeadership", node: 3, peers: [2], target: 2, hops: 1 },
+    { op: "flush", node: 2, peers: [1] },
+    { op: "write", node: 2, peers: [1] },
+    { op: "read", node: 3, peers: [] },
+  ],
+}
+
+/** For speed, these mutants get only those runs of a default check that start with so many nodes. */
+const clusterSizes: Readonly<Record<string, number>> = {
+  "truncated-change-stays": 5,
+  "unknown-candidate-ignored": 1,
+  "removed-leader-counts": 1,
+  "joint-counts-old-only": 4,
+  "snapshot-newest-members": 4,
+}
+
+for (const [name, { of, edits, rules }] of Object.entries(raftMutants)) {
+  const events = writtenRuns[name]
+  if (events === undefined)
+    test(`a default check finds the mutant ${name}`, async () => {
+      const options = { nodes: clusterSizes[name], seed: 1, shrinkRuns: 0, save: quick.save }
+      const { violations } = await testImplementation(loadRaft(of, edits), options)
+      expect(rules).toContain(violations[0]?.rule)
+    })
+  else
+    test(`a written run shows the mutant ${name}, and passes without it`, async () => {
+      expect((await replayEvents(loadRaft(of, edits), 3, events)).violations[0]?.rule).toBe(rules[0])
+      expect((await replayEvents(loadRaft(of), 3, events)).verdict).toBe("passed")
+    })
+}
+
+test.each(Object.entries(raftVariants))("the variant %s passes without a mutant", async (_, variant) => {
+  expect((await testImplementation(loadRaft(variant), { ...quick, runs: 30 })).verdict).toBe("passed")
 })

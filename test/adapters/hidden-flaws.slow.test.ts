@@ -210,14 +210,6 @@ const writtenRuns: Readonly<Record<string, WrittenRun>> = {
     { op: "changeVoters", node: 1, peers: [4, 5], add: [], remove: [2, 3] },
     { op: "elect", node: 2, peers: [3], expiresLeases: true },
   ],
-  // The recovery elects node 3.
-  "lease-survives-transfer": [
-    { op: "recover", node: 1, peers: [2, 3], idle: true },
-    { op: "transferLeadership", node: 3, peers: [2], target: 2, hops: 1 },
-    { op: "flush", node: 2, peers: [1] },
-    { op: "write", node: 2, peers: [1] },
-    { op: "read", node: 3, peers: [] },
-  ],
 }
 
 /** For speed, these mutants get only those runs of a default check that start with so many nodes. */

@@ -4,7 +4,8 @@
 // it is a small whole number, which is the usual case and survives anyway.
 
 import { inspect } from "node:util"
-import { formatNumber, isMap, truncateLine } from "../../support/text.ts"
+import { isRecord } from "../../support/collections.ts"
+import { formatNumber, truncateLine } from "../../support/text.ts"
 import { ProtocolError } from "../protocol/connection.ts"
 import type { NodeStep } from "../protocol/steps.ts"
 
@@ -105,7 +106,7 @@ function cutMessages(line: string): { readonly rest: string; readonly texts: rea
   return { rest: rest + line.slice(copiedUntil), texts }
 }
 
-const listMaps = (value: unknown): Record<string, unknown>[] => (Array.isArray(value) ? value.filter(isMap) : [])
+const listMaps = (value: unknown): Record<string, unknown>[] => (Array.isArray(value) ? value.filter(isRecord) : [])
 
 /** `parsed` is the result as `JSON.parse` has read it from the line. Throws if a number outside the messages was rounded. */
 export function readExactOutputs(line: string, parsed: unknown, keep: KeepMessage): unknown {

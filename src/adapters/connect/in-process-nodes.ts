@@ -3,10 +3,9 @@
 import { mixHash } from "../../engine/index.ts"
 import { newSeededRandom } from "../../engine/random/generate/chance.ts"
 import { upTo } from "../../model/up-to.ts"
-import { cached } from "../../support/collections.ts"
+import { cached, isRecord } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { normaliseName } from "../../support/nearest.ts"
-import { isMap } from "../../support/text.ts"
 import { type AdapterConnection, AdapterError, describeThrown, NodeFailure } from "../protocol/connection.ts"
 import type { NodeAdapter, NodeHost, SteppedNode } from "../protocol/node-types.ts"
 import { listDeclaredOperations, type NodeStep, optionalOperations, parseSettings } from "../protocol/steps.ts"
@@ -75,7 +74,7 @@ class NodeCluster {
         await this.#call(step)
         const status =
           step.op === "crash" || step.op === "powerLoss" ? undefined : await this.#nodes.get(step.node)?.status()
-        if (isMap(status)) checkStatusKeys(status, this.#unusedKeys)
+        if (isRecord(status)) checkStatusKeys(status, this.#unusedKeys)
         const { role, epoch, committed, voters, learners, features, recovering, text, raft } = status ?? {}
         const sent = this.#outboxes.get(step.node)?.splice(0)
         outputs.push({

@@ -1,8 +1,8 @@
 // Copies the status of a node in this process, so that the node's next step cannot change it.
 
+import { isRecord } from "../../support/collections.ts"
 import { normaliseName } from "../../support/nearest.ts"
 import { findIntendedName } from "../../support/similar-names.ts"
-import { isMap } from "../../support/text.ts"
 import { AdapterError } from "../protocol/connection.ts"
 import type { NodeStatus } from "../protocol/node-types.ts"
 import { hasOnlyRaftKeys } from "../protocol/step-output.ts"
@@ -23,9 +23,9 @@ export const copyList = <T>(value: T): T => (Array.isArray(value) ? (value.slice
 
 /** It keeps whatever is invalid, because the result of the step is checked later. A `Map` is as good as a record. */
 export function copyRaftState(state: unknown): unknown {
-  if (!isMap(state) || !hasOnlyRaftKeys(state)) return state
+  if (!isRecord(state) || !hasOnlyRaftKeys(state)) return state
   const { votedFor, snapshotIndex, snapshotTerm, terms, storedIndex, commitIndex, matchIndex: given } = state
-  const matchIndex = given instanceof Map ? Object.fromEntries(given) : isMap(given) ? { ...given } : given
+  const matchIndex = given instanceof Map ? Object.fromEntries(given) : isRecord(given) ? { ...given } : given
   return { votedFor, snapshotIndex, snapshotTerm, terms: copyList(terms), storedIndex, commitIndex, matchIndex }
 }
 

@@ -5,12 +5,13 @@
 
 import { setTimeout as sleep } from "node:timers/promises"
 import * as z from "zod"
+import { isRecord } from "../../support/collections.ts"
 import { invariant } from "../../support/errors.ts"
 import { describeFileError } from "../../support/file.ts"
 import { type ProcessGroup, startGroup } from "../../support/processes/process-group.ts"
 import { findSecretsInWords } from "../../support/secrets/find.ts"
 import { createForeignMask } from "../../support/secrets/known.ts"
-import { formatNumber, isMap, truncateLine } from "../../support/text.ts"
+import { formatNumber, truncateLine } from "../../support/text.ts"
 import { AdapterTimeout, explainInvalid, NodeFailure, ProtocolError, TooLarge } from "../protocol/connection.ts"
 import { CrashReader } from "./crash-reader.ts"
 import { formatRequest, type KeepMessage, readExactOutputs } from "./exact-json.ts"
@@ -213,7 +214,7 @@ export class AdapterProgram {
 function explainResponse(line: string): string | undefined {
   try {
     const data: unknown = JSON.parse(line)
-    return isMap(data) && "id" in data ? explainInvalid(responseSchema, data) : undefined
+    return isRecord(data) && "id" in data ? explainInvalid(responseSchema, data) : undefined
   } catch {
     return undefined
   }

@@ -5,7 +5,7 @@
 
 import type { Draft } from "immer"
 import * as z from "zod"
-import { isMap } from "../../support/text.ts"
+import { isRecord } from "../../support/collections.ts"
 import { AdapterError, explainInvalid, formatFound } from "./connection.ts"
 import type { NodeStatus } from "./node-types.ts"
 import { describeStep, type NodeStep } from "./steps.ts"
@@ -65,7 +65,7 @@ function isListOf(list: unknown, isItem: (item: unknown) => boolean): boolean {
 const isAbsent = (value: unknown): boolean => value === undefined || value === null
 
 function isSentMessage(sent: unknown): boolean {
-  if (!isMap(sent) || !Number.isFinite(sent.to) || typeof sent.label !== "string") return false
+  if (!isRecord(sent) || !Number.isFinite(sent.to) || typeof sent.label !== "string") return false
   for (const key in sent) if (key !== "to" && key !== "label" && key !== "message") return false
   return "message" in sent
 }
@@ -73,7 +73,7 @@ function isSentMessage(sent: unknown): boolean {
 const isIndex = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0
 
 function isMatchIndex(byNode: unknown): boolean {
-  if (!isMap(byNode) || Object.getPrototypeOf(byNode) !== Object.prototype)
+  if (!isRecord(byNode) || Object.getPrototypeOf(byNode) !== Object.prototype)
     return raftSchema.shape.matchIndex.safeParse(byNode).success
   return Object.keys(byNode).every(isNodeId) && Object.values(byNode).every(isIndex)
 }
@@ -84,7 +84,7 @@ export function hasOnlyRaftKeys(state: object): boolean {
 }
 
 function isRaftState(state: unknown): boolean {
-  if (!isMap(state) || !hasOnlyRaftKeys(state)) return false
+  if (!isRecord(state) || !hasOnlyRaftKeys(state)) return false
   const { votedFor, snapshotIndex, snapshotTerm, terms, storedIndex, commitIndex, matchIndex } = state
   return (
     isIndex(votedFor ?? 0) &&
@@ -129,7 +129,7 @@ function isValidField(key: string, value: unknown): boolean {
 }
 
 export function isStepOutput(output: unknown): output is StepOutput {
-  if (!isMap(output)) return false
+  if (!isRecord(output)) return false
   const { role, epoch, committed } = output
   if (role !== "leader" && role !== "candidate" && role !== "follower") return false
   if (!Number.isFinite(epoch) || (committed !== null && !isListOf(committed, Number.isFinite))) return false

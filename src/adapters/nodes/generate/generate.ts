@@ -79,6 +79,7 @@ export function* generateEvents(simulation: Simulation, runSeed: number, count: 
   const drawAt = newDrawer(ownKinds, focus, seed)
   const rated = Object.values(scripts)
     .filter(({ needs }) => needs === undefined || ownKinds.some(({ op }) => op === needs))
+    .filter(({ needsLeases }) => !needsLeases || simulation.settings.synchronizedClocks)
     .map((script) => ({ script, rate: pick(script.rates) }))
   /** By the number of the random event after which each is due. */
   const releases = new Map<number, NodeEvent>()

@@ -80,6 +80,8 @@ interface Script {
   readonly rates: readonly number[]
   /** The event that the run must have. */
   readonly needs?: NodeEvent["op"]
+  /** Only a library with `synchronizedClocks` can rely on a lease. */
+  readonly needsLeases?: true
   follows(last: LastEvent): boolean
   events(simulation: Simulation, last: LastEvent, pick: Picker): FollowUps
 }
@@ -119,6 +121,28 @@ const deliverOldMessages = ({ settings }: Simulation): FollowUps => [
  * takes its chance, replaces the one under way. Its `events` are then the next draws.
  */
 export const scripts: Readonly<Record<string, Script>> = {
+  "a candidate that no timer has started wins and commits, while the lease of the old leader lasts": {
+    rates: [0, 2, 4],
+    needsLeases: true,
+    follows: ({ promptedCandidate, isInScript }) => promptedCandidate !== undefined && !isInScript,
+    events(simulation, { promptedCandidate: node = 1 }) {
+      const leader = simulation.listLeaders()[0]?.id
+      if (leader === undefined) return []
+      const peers = listOthers(simulation, node, leader)
+      return calmly([
+        { op: "flush", node, peers },
+        { op: "write", node, peers },
+        { op: "read", node: leader, peers: [] },
+      ])
+    },
+  },
+  "a leader with a fresh lease hands over, and hears no more of that": {
+    rates: [0, 0, 1, 2],
+    needs: "transferLeadership",
+    needsLeases: true,
+    follows: ({ hasCommitted, isInScript }) => hasCommitted && !isInScript,
+    events: () => [{ op: "transferLeadership", role: "leader", reach: "all", hops: 1 }],
+  },
   "a commit or a win without a fresh majority is the likeliest to be wrong": {
     rates: [4],
     follows: ({ hasCommitted, hasWon, isMinority, op }) => (hasCommitted || hasWon) && (isMinority || op === "deliver"),

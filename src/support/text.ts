@@ -1,7 +1,4 @@
-type Fields = Readonly<Record<string, unknown>>
-
-export const isMap = (value: unknown): value is Fields =>
-  typeof value === "object" && value !== null && !Array.isArray(value)
+import { isRecord } from "./collections.ts"
 
 /** What a reader cannot see or count: all white space but a single space, and characters without width. */
 const invisible = /[^\S ]|(?<= ) |\p{Cf}/gu
@@ -25,7 +22,7 @@ export function formatData(value: unknown): string {
   if (value === null) return "none"
   if (typeof value === "string") return isHidden(value) || otherValue.test(value) ? quote(value) : value
   if (Array.isArray(value)) return `[${value.map(formatItem).join(", ")}]`
-  if (!isMap(value)) return String(value)
+  if (!isRecord(value)) return String(value)
   return `{${Object.entries(value)
     .map(([key, part]) => `${formatKey(key)}: ${formatItem(part)}`)
     .join(", ")}}`

@@ -65,7 +65,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["formats/picture", "formats/trace", "SVG, Mermaid and ITF"],
   [
     "oracle",
-    "engine support model/zookeeper/data model/zookeeper/state model/zookeeper/messages immer zod fast-check",
+    "engine support model/zookeeper/data model/zookeeper/state model/zookeeper/messages immer zod",
     "What clients may see. **It imports no rule of the Kafka model**, because each checks the other. It shares ZooKeeper's data tree",
   ],
   ["oracle/history", "formats/stored report node pako @exodus/bytes", "The oracle of `judge`: histories with faults"],
@@ -140,11 +140,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
     "formats/stored formats/migrations/adapter-run adapters/protocol adapters/connect adapters/result adapters/cluster adapters/nodes",
     "A whole check: its runs, known failures, shrinking and the report",
   ],
-  [
-    "commands",
-    "engine support node yaml zod fast-check",
-    "Each command's logic. None prints, and none imports another",
-  ],
+  ["commands", "engine support node zod", "Each command's logic. None prints, and none imports another"],
   ["commands/replay", "formats incidents report search", "Replays a trace or an incident, and decides its verdict"],
   ["commands/check", "commands/replay formats incidents report search", "Engines, known bugs, goals and shards"],
   ["commands/bugs", "formats minisearch stemmer", "Finds and reproduces known bugs, and compares releases"],
@@ -178,7 +174,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["tools/real-servers", "tools/wire support node", "Downloads real releases, and starts them"],
   [
     "tools/strict",
-    "support model/zookeeper/data model/zookeeper/messages fast-check node:util",
+    "support model/zookeeper/data model/zookeeper/state fast-check node:util",
     "The oracle of `test`: the responses of a healthy server. Like `oracle`, it imports no rule of the Kafka model",
   ],
   [

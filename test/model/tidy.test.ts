@@ -10,8 +10,8 @@ import { packageRoot } from "../../src/support/package-root.ts"
 import { isTest, projectFiles } from "../helpers/project-files.ts"
 
 const files = projectFiles()
-const sources = files.filter((file) => /^(src|properties)\/.*\.ts$/.test(file.path) && !isTest(file))
-const pure = sources.filter(({ path }) => /^(src\/(engine|model)|properties)\//.test(path))
+const sources = files.filter((file) => /^(src|tools|properties)\/.*\.ts$/.test(file.path) && !isTest(file))
+const pure = sources.filter(({ path }) => /^(src\/(engine|model)|tools\/serve\/model|properties)\//.test(path))
 const rules = readRules(join(packageRoot, "spec/rules"))
 const modelled = rules.filter(({ status }) => status === "modelled").map(({ id }) => id)
 
@@ -122,7 +122,7 @@ describe("files", () => {
     ).toEqual([])
     // The readers of containers and Kafka's default `log.dir` name these folders of public images, and no others.
     const inImage =
-      /^(src\/(deployment\/files\/\S+|cli\/serve\/files\.test\.ts|formats\/spec\/images\.ts)|spec\/settings\/broker\.tsv): \/(mnt\/shared|opt\/(bitnami|kafka)|tmp\/(kafka|kraft|zookeeper))$/
+      /^(src\/(deployment\/files\/\S+|formats\/spec\/images\.ts)|tools\/(serve\/cli\/files|survive\/undecided\.slow)\.test\.ts|spec\/settings\/broker\.tsv): \/(mnt\/shared|opt\/(bitnami|kafka)|tmp\/(kafka|kraft|zookeeper))$/
     const paths = places(files, /(?<![\w.*)}\]-])\/(?:home|root|Users|work|mnt|opt|tmp)\/\w+/g)
     expect(paths.filter((place) => !inImage.test(place))).toEqual([])
   })

@@ -215,7 +215,8 @@ describe("installed from npm pack, where there is nothing else", () => {
     const data = ["spec/scenarios/default.yaml", "spec/rules/quorum.yaml", "LICENSE", "README.md", "package.json"]
     expect(files).toEqual(expect.arrayContaining([...needed, ...data]))
     // The models come as source, because docs/guides/replication.md links to them.
-    const unwanted = /^(src\/(?!model)|test\/|scripts\/)|tsbuildinfo|^(dist|src)\/.*(\.(test|slow|release)\.|toys)/
+    const unwanted =
+      /^(src\/(?!model)|tools\/|test\/|scripts\/)|tsbuildinfo|^(dist|src)\/.*(\.(test|slow|release)\.|toys)/
     expect(files.filter((path) => unwanted.test(path))).toEqual([])
     const built = files.filter((path) => path.startsWith("dist/") && statSync(join(installed, path)).isFile())
     expect(built.filter((path) => !/\.(c?js|d\.ts|json)$/.test(path))).toEqual([])

@@ -33,7 +33,7 @@ function listInputs(file: ProjectFile): readonly string[] {
   const named = (code.match(/(?<=")[\w./-]+\.(tsx?|js)(?=")/g) ?? []).map((name) =>
     name.startsWith(".") ? posix.join(posix.dirname(path), name) : name,
   )
-  const library = code.includes(' from "quorate"') ? ["tools/index.ts"] : []
+  const library = code.includes(' from "quorate"') ? ["src/index.ts", "tools/index.ts"] : []
   const readsPages = (isTest(file) || path.startsWith("scripts/")) && /\.md\b/.test(code)
   return [...named, ...library, ...(readsPages ? [anyPage] : []), ...(hiddenInputs[path] ?? [])]
 }

@@ -60,7 +60,7 @@ async function check(bin: string, adapter: string, mutant: string, options: read
 async function isFound(bin: string, adapter: string, { library, id }: RaftMutant): Promise<boolean> {
   const folder = join(checkout, "examples", library, "known")
   const file = join(directory, `${id.replaceAll(/\W/g, "-")}.json`)
-  const options = ["--seed", values.seed, "--shrink-runs", "0", "--save", file]
+  const options = ["--seed", values.seed, "--shrink-runs", "0", "--timeout", "20s", "--save", file]
   const found = await check(bin, adapter, id, existsSync(folder) ? [...options, "--known", folder] : options)
   const isOfMutant = found.rule !== undefined && (await check(bin, adapter, "", ["--replay", file])).rule !== found.rule
   const outcome = found.error?.split("\n")[0] ?? `${found.rule ?? found.verdict} after ${found.runs} runs`

@@ -8,10 +8,9 @@ import type { System } from "../../formats/spec/system.ts"
 import { changePlanSchema, type planRequirements } from "../../formats/trace/trace.ts"
 import { atPlace, type IncidentFile, invalidAt, readIncidentFile } from "../../incidents/read/incident-file.ts"
 import { indexOf, topicOf } from "../../model/broker/index.ts"
-import { cached } from "../../support/collections.ts"
+import { cached, isRecord } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { type DataPath, formatPath } from "../../support/problem.ts"
-import { isMap } from "../../support/text.ts"
 import { checkDocument } from "../../support/validate.ts"
 import { readReassignmentFile } from "./reassignment-file.ts"
 import { type PlanItem, parseBulkRequest, parseStep } from "./step-text.ts"
@@ -73,8 +72,8 @@ function readItems(document: ClusterDocument, values: readonly unknown[], above:
 
 /** YAML reads `restart: 1` as a map. */
 function readText(document: ClusterDocument, value: unknown, path: DataPath): string {
-  const [only, other] = isMap(value) ? Object.entries(value) : []
-  const text = only !== undefined && other === undefined && !isMap(only[1]) ? [only].flat(2).join(" ") : value
+  const [only, other] = isRecord(value) ? Object.entries(value) : []
+  const text = only !== undefined && other === undefined && !isRecord(only[1]) ? [only].flat(2).join(" ") : value
   if (typeof text === "string" && text.trim() !== "" && text.length <= 400) return text.trim()
   throw invalidAt(document, path, `expected a step such as restart 1, found ${JSON.stringify(value).slice(0, 80)}`)
 }

@@ -1,6 +1,6 @@
 import { toCanonicalJson } from "../../engine/data.ts"
 import { type Action, applyStep, enabledSteps, initialState, type Model } from "../../engine/index.ts"
-import { isMap } from "../../support/text.ts"
+import { isRecord } from "../../support/collections.ts"
 
 const stepsMost = 500
 
@@ -32,7 +32,7 @@ export interface ChoiceField {
 
 /** The fields of an action, given its choices in several configurations. Values come from the first one that has the field. */
 export function collectFields(lists: readonly (readonly unknown[])[]): readonly ChoiceField[] {
-  const records = lists.map((choices) => choices.filter(isMap))
+  const records = lists.map((choices) => choices.filter(isRecord))
   return [...new Set(records.flat().flatMap((choice) => Object.keys(choice)))].map((name) => {
     const first = records.find((choices) => choices.some((choice) => name in choice)) ?? []
     const values = first.filter((choice) => name in choice).map((choice) => choice[name])

@@ -81,7 +81,7 @@ describe("the models of the package", () => {
 
   test("list every action and property that the sources define; if not, add to featureSettings", () => {
     const defined = projectFiles()
-      .filter((file) => /^(src\/model|properties)\//.test(file.path) && !isTest(file))
+      .filter((file) => /^(src\/model|tools\/serve\/model|properties)\//.test(file.path) && !isTest(file))
       // A situation is no property that a user can name.
       .filter(({ path }) => path !== "properties/situations.ts")
       .flatMap(({ text }) => [...text.matchAll(/\baction<.*>\(\s*"(\w+)"|\bname: "([\w-]+)",\s+says:/g)])

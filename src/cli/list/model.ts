@@ -5,8 +5,8 @@ import { isNotice } from "../../engine/property.ts"
 import { addedActions } from "../../formats/spec/extension.ts"
 import { isCustom } from "../../formats/spec/model-origin.ts"
 import type { System } from "../../formats/spec/system.ts"
+import { isRecord } from "../../support/collections.ts"
 import { keysAt, shapeOf, shapesAt } from "../../support/shape.ts"
-import { isMap } from "../../support/text.ts"
 import { type ChoiceField, collectFields, sampleChoices } from "./choices.ts"
 import { buildVariants, findInVariants, type ModelVariant } from "./variants.ts"
 
@@ -92,7 +92,7 @@ function listActions(system: System, variants: readonly ModelVariant[]): readonl
         spends,
         fields,
         example: examples[0],
-        ...(!isMap(examples[0]) && { values: examples.slice(0, 8) }),
+        ...(!isRecord(examples[0]) && { values: examples.slice(0, 8) }),
         dependsOnState: typeof choices === "function",
         needs,
       }

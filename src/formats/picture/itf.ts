@@ -1,6 +1,6 @@
 import { type Model, replay, type Step } from "../../engine/index.ts"
 import { countRoots, rootKey } from "../../engine/initial-states.ts"
-import { isMap } from "../../support/text.ts"
+import { isRecord } from "../../support/collections.ts"
 import { formatTraceStep } from "../trace/steps.ts"
 
 /** The steps that lead somewhere and, where the trace ends in a loop, those that repeat forever. */
@@ -50,7 +50,7 @@ const adr = "https://apalache-mc.org/docs/adr/015adr-trace.html"
  */
 function toItfValue(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(toItfValue)
-  if (isMap(value)) {
+  if (isRecord(value)) {
     const entries = Object.entries(value).filter(([, part]) => part !== undefined)
     const isRecord = entries.length > 0 && entries.every(([key]) => /^[A-Za-z_]\w*$/.test(key))
     if (isRecord) return Object.fromEntries(entries.map(([key, part]) => [key, toItfValue(part)]))

@@ -4,7 +4,8 @@
  * merges equal changes of several processes. The result is only for reading, and a replay does not depend on it.
  */
 import { isCollection } from "../../engine/collections.ts"
-import { formatData, formatItem, formatKey, isMap, truncateAlike, truncateLine } from "../../support/text.ts"
+import { isRecord } from "../../support/collections.ts"
+import { formatData, formatItem, formatKey, truncateAlike, truncateLine } from "../../support/text.ts"
 
 /** What a step changed: a path of the state, and what became of it. */
 export type StateChanges = Readonly<Record<string, string>>
@@ -77,7 +78,7 @@ function mergeAlike(found: readonly Difference[]): readonly (readonly [path: str
 
 function* diffValues(before: unknown, after: unknown, path: Path, detail: ChangeDetail): Iterable<Difference> {
   if (before === after) return
-  const areMaps = isMap(before) && isMap(after)
+  const areMaps = isRecord(before) && isRecord(after)
   const hasSameSize = areMaps && Object.keys(before).length === Object.keys(after).length
   if (Array.isArray(before) && Array.isArray(after)) yield* diffLists(before, after, path, detail)
   else if (areMaps && (path.length === 0 || hasSameSize || !isShort(before, after)))

@@ -3,7 +3,8 @@
  * for it. For example, `{ broker: 1, leaderEpoch: 2 }` becomes "broker 1, leader epoch 2".
  */
 import type { Where } from "../../engine/index.ts"
-import { formatData, isMap, truncateAlike } from "../../support/text.ts"
+import { isRecord } from "../../support/collections.ts"
+import { formatData, truncateAlike } from "../../support/text.ts"
 
 /** Characters of a value at most, unless the whole value is wanted. */
 const longestValue = 60
@@ -41,7 +42,7 @@ function formatShort(value: unknown): string {
 
 /** Removes the entries that all maps have in common, for example of `answers` and `expected`. */
 function withoutCommon(where: Where): Where {
-  const maps = Object.values(where).filter(isMap)
+  const maps = Object.values(where).filter(isRecord)
   const [first = {}] = maps
   const common = Object.keys(first).filter((key) =>
     maps.every((map) => formatData(map[key]) === formatData(first[key])),
@@ -49,5 +50,5 @@ function withoutCommon(where: Where): Where {
   if (maps.length < 2 || common.length === 0) return where
   const left = (map: Readonly<Record<string, unknown>>) =>
     Object.fromEntries(Object.entries(map).filter(([key]) => !common.includes(key)))
-  return Object.fromEntries(Object.entries(where).map(([key, value]) => [key, isMap(value) ? left(value) : value]))
+  return Object.fromEntries(Object.entries(where).map(([key, value]) => [key, isRecord(value) ? left(value) : value]))
 }

@@ -13,7 +13,7 @@ import {
 } from "../../model/broker/index.ts"
 import { connected } from "../../model/network/channels.ts"
 import { leaderServer, type ZooKeeperState } from "../../model/zookeeper/index.ts"
-import { isMap } from "../../support/text.ts"
+import { isRecord } from "../../support/collections.ts"
 import { controllerRequests, explainAdminRefusal, hasController } from "./admin-refusals.ts"
 
 export { hasController }
@@ -33,7 +33,7 @@ interface Choice {
 
 /** Undefined if the state is of another model, or if the reason is none of the usual ones. */
 export function explainImpossible(state: object, { action, choice }: Step): string | undefined {
-  if (!isMap(choice)) return undefined
+  if (!isRecord(choice)) return undefined
   const ofEnsemble = "zkClients" in state ? explainInEnsemble(state as ZooKeeperState, action, choice) : undefined
   if (ofEnsemble !== undefined || !("replicas" in state && "clientChannels" in state)) return ofEnsemble
   const cluster = state as KafkaClusterState

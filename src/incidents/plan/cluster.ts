@@ -8,10 +8,10 @@ import { listsEvents } from "../../formats/trace/read.ts"
 import { listBrokerIds } from "../../model/broker/index.ts"
 import type { KraftClusterConfig } from "../../model/kraft/index.ts"
 import { brokersMax, spareBrokersMax } from "../../model/sizes.ts"
+import { isRecord } from "../../support/collections.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import type { DataPath } from "../../support/problem.ts"
 import { shapeOf } from "../../support/shape.ts"
-import { isMap } from "../../support/text.ts"
 import { partAt } from "../../support/validate.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
 import { InvalidEvent, nameOfWord } from "../events/vocabulary.ts"
@@ -73,7 +73,7 @@ function withIdsAsKey(config: Readonly<Record<string, unknown>>): Readonly<Recor
         return [isIds ? `${prefix}brokerIds` : key, value]
       }),
     )
-  return { ...rename(config, "kafka."), ...(isMap(config.kafka) && { kafka: rename(config.kafka, "") }) }
+  return { ...rename(config, "kafka."), ...(isRecord(config.kafka) && { kafka: rename(config.kafka, "") }) }
 }
 
 /**

@@ -5,8 +5,9 @@ import { type Override, toOverride } from "../../formats/spec/overrides.ts"
 import { indexOf, topicOf } from "../../model/broker/index.ts"
 import { partitionsAtMost, type TopicConfig, topicName } from "../../model/broker/topics-config.ts"
 import { partitionsMax } from "../../model/sizes.ts"
+import { isRecord } from "../../support/collections.ts"
 import type { DataPath } from "../../support/problem.ts"
-import { formatList, isMap } from "../../support/text.ts"
+import { formatList } from "../../support/text.ts"
 import { InvalidEvent, nameOfWord, type WantedChoice } from "../events/vocabulary.ts"
 import { isTopicPlaceholder, matchPlaceholders } from "../read/event-text.ts"
 import { atPlace, type IncidentFile, invalidAt, type WrittenEvent } from "../read/incident-file.ts"
@@ -59,7 +60,7 @@ const listWholeNames = ({ events, leader }: IncidentFile): readonly string[] => 
   ...events.flatMap((event) =>
     event.step === undefined && event.word.usage.split(" ")[1] === "TOPIC" ? (event.args[0] ?? []) : [],
   ),
-  ...(isMap(leader) ? Object.keys(leader) : []),
+  ...(isRecord(leader) ? Object.keys(leader) : []),
 ]
 
 /** The topics of a file without `kafka.topics`. */

@@ -12,9 +12,10 @@ import { openStored, readFormatNumber } from "../../formats/stored/open.ts"
 import { listsEvents } from "../../formats/trace/read.ts"
 import { formatTraceStep } from "../../formats/trace/steps.ts"
 import { eventSchema, eventsMax, incidentSchema, traceSchema } from "../../formats/trace/trace.ts"
+import { isRecord } from "../../support/collections.ts"
 import type { QuorateError } from "../../support/errors.ts"
 import { type DataPath, formatPath, inputError } from "../../support/problem.ts"
-import { formatList, formatNumber, isMap } from "../../support/text.ts"
+import { formatList, formatNumber } from "../../support/text.ts"
 import { checkDocument, validateData } from "../../support/validate.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
 import { vocabularies } from "../events/vocabularies.ts"
@@ -145,19 +146,19 @@ function joinNumbers(values: readonly unknown[], path: DataPath): readonly Item[
 function flattenItem({ value, path }: Item): readonly Item[] {
   if (Array.isArray(value) && value.length > 0) return joinNumbers(value, path).flatMap(flattenItem)
   if (typeof value === "string") return splitEvents(value).map((text) => ({ value: text, path }))
-  const [only, other] = isMap(value) ? Object.entries(value) : []
-  if (only === undefined || other !== undefined || only[0] === "action" || isMap(only[1])) return [{ value, path }]
+  const [only, other] = isRecord(value) ? Object.entries(value) : []
+  if (only === undefined || other !== undefined || only[0] === "action" || isRecord(only[1])) return [{ value, path }]
   return [{ value: [only].flat(2).join(" ").trim(), path }]
 }
 
 function readEvent(document: SpecDocument, vocabulary: Vocabulary<DrivenState>, { value, path }: Item) {
-  if (typeof value !== "string" && !isMap(value))
+  if (typeof value !== "string" && !isRecord(value))
     throw new InvalidEvent(`expected an event such as crash 1, found ${JSON.stringify(value)}`)
   const checked = validateData<string | Step>(eventSchema.options[typeof value === "string" ? 0 : 1], value)
   if (!checked.ok)
     throw invalidAt(document, [...path, ...(checked.problems[0]?.path ?? [])], `${checked.problems[0]?.says}`)
   const event = checked.value
   if (typeof event === "string") return parseEvent(vocabulary, event)
-  if (!isMap(event.choice)) throw invalidAt(document, [...path, "choice"], "expected a map of the action's fields")
+  if (!isRecord(event.choice)) throw invalidAt(document, [...path, "choice"], "expected a map of the action's fields")
   return { text: formatTraceStep(event), step: { action: event.action, choice: event.choice } }
 }

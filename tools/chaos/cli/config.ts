@@ -2,12 +2,12 @@ import { dirname, isAbsolute, join } from "node:path"
 import { optionsMigrations } from "../../../src/formats/migrations/chaos.ts"
 import { findKind } from "../../../src/formats/stored/file-kind.ts"
 import { openStored } from "../../../src/formats/stored/open.ts"
+import { isRecord } from "../../../src/support/collections.ts"
 import { QuorateError } from "../../../src/support/errors.ts"
 import { readText } from "../../../src/support/file.ts"
 import { formatSuggestion } from "../../../src/support/nearest.ts"
 import { type DataPath, formatPath, inputError } from "../../../src/support/problem.ts"
 import { describeFound } from "../../../src/support/shape.ts"
-import { isMap } from "../../../src/support/text.ts"
 import { partAt } from "../../../src/support/validate.ts"
 import { parseText, type SpecDocument } from "../../../src/support/yaml/document.ts"
 import { fileBytesMax, type NoteCallback, parseRecords, type RecordFileEntry } from "../options/records/file.ts"
@@ -33,7 +33,7 @@ export class ChaosConfigFile {
       throw this.errorAt([], "expected options, found a saved failure. Pass it with --replay")
     this.#document = openStored(document, "chaos-options", optionsMigrations)
     const { data } = this.#document
-    if (!isMap(data)) throw this.#unexpected([], "options such as input: orders")
+    if (!isRecord(data)) throw this.#unexpected([], "options such as input: orders")
     const unknown = Object.keys(data).find((key) => key !== "format" && !keys.includes(key))
     if (unknown !== undefined)
       throw this.errorAt([unknown], `expected a known option${formatSuggestion(toFlagName(unknown), keys)}`)
@@ -67,12 +67,12 @@ export class ChaosConfigFile {
     const items = this.#items(path)
     const { file, place } = this.#document
     if (given === undefined) return []
-    if (isMap(given) && "value" in given) throw this.#unexpected(path, "a file or a list of records")
-    if (isMap(given) && path.length === 1)
+    if (isRecord(given) && "value" in given) throw this.#unexpected(path, "a file or a list of records")
+    if (isRecord(given) && path.length === 1)
       return Object.keys(given).flatMap((topic) =>
         this.records(note, [...path, topic]).map((set) => ({ ...set, topic })),
       )
-    if (items.length > 0 && !items.some((item) => isMap(this.#at(item))))
+    if (items.length > 0 && !items.some((item) => isRecord(this.#at(item))))
       return items.map((item) => readRecordSet(this.#text(item), note, (name) => this.#beside(name)))
     const entries = items.map(
       (item): RecordFileEntry => ({ kind: "item", text: this.#json(item), line: place(item).line }),
@@ -89,7 +89,7 @@ export class ChaosConfigFile {
     }
     const texts = (kind.multiple ? this.#items([flag]) : [[flag]]).flatMap((path) => {
       const item = this.#at(path)
-      if (separator && isMap(item))
+      if (separator && isRecord(item))
         return Object.keys(item).map((name) => `${name}${separator}${this.#text([...path, name])}`)
       return fileFlags.includes(flag) ? this.#beside(this.#text(path)) : this.#text(path)
     })
@@ -109,7 +109,7 @@ export class ChaosConfigFile {
   #json(path: DataPath): string {
     const given = this.#at(path)
     if (Array.isArray(given)) return `[${this.#items(path).map((item) => this.#json(item))}]`
-    if (isMap(given))
+    if (isRecord(given))
       return `{${Object.keys(given).map((key) => `${JSON.stringify(key)}:${this.#json([...path, key])}`)}}`
     if (typeof given !== "number") return JSON.stringify(given)
     const typed = this.#text(path)

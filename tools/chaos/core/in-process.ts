@@ -1,6 +1,6 @@
+import { isRecord } from "../../../src/support/collections.ts"
 import { describeFileError } from "../../../src/support/file.ts"
 import { hasGroups, startGroup } from "../../../src/support/processes/process-group.ts"
-import { isMap } from "../../../src/support/text.ts"
 import { parseJson } from "../judge/fields.ts"
 import type { InstanceHost, RunningInstance } from "./launch.ts"
 
@@ -18,7 +18,7 @@ function parseReport(line: string): Readonly<Record<string, unknown>> | undefine
   let start = line.indexOf("{")
   for (let skipped = 0; start >= 0 && skipped <= prefixBracesMax; skipped += 1) {
     const data = parseJson(line.slice(start))
-    if (isMap(data) && "quorate" in data) return data
+    if (isRecord(data) && "quorate" in data) return data
     start = line.indexOf("{", start + 1)
   }
   return undefined

@@ -1,4 +1,4 @@
-import { isMap } from "../../../src/support/text.ts"
+import { isRecord } from "../../../src/support/collections.ts"
 import type { MessageStruct } from "./codec.ts"
 import { errorName } from "./errors.ts"
 import type { WireField, WireFields } from "./fields.ts"
@@ -59,7 +59,7 @@ export function buildErrorResponse(
       // A request may list plain names or numbers.
       const [id = ""] = present(itemFields(list)).find(([name]) => identifies.test(name)) ?? []
       response[listName] = items.map((item) =>
-        mirror(itemFields(list), itemFields(askedList), isMap(item) ? item : { [id]: item }),
+        mirror(itemFields(list), itemFields(askedList), isRecord(item) ? item : { [id]: item }),
       )
     }
     const isInnermost = places === before && !(asked === request && (api === "Fetch" || api === "Metadata"))

@@ -1,4 +1,4 @@
-import { isMap } from "../../../src/support/text.ts"
+import { isRecord } from "../../../src/support/collections.ts"
 
 /** Kafka's names of its errors, with their codes. */
 const codes = {
@@ -154,7 +154,7 @@ export const errorCode = (name: ErrorName): number => codes[name]
 
 /** The first error at any depth of a response. */
 export function findError(part: unknown): string | undefined {
-  if (!isMap(part)) return undefined
+  if (!isRecord(part)) return undefined
   const own = part.errorCode ?? part.partitionErrorCode
   return own ? errorName(Number(own)) : Object.values(part).filter(Array.isArray).flat().map(findError).find(Boolean)
 }

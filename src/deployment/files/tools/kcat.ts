@@ -2,6 +2,7 @@
 // `metadata_print_json` in json.c.
 
 import * as z from "zod"
+import { tryParseJson } from "../../../support/collections.ts"
 import { newInputError } from "../input-error.ts"
 import type { InputLocation, ObservedPartition } from "../setting.ts"
 import type { ClusterCollector } from "./cluster-collector.ts"
@@ -184,14 +185,6 @@ function validate<T>(schema: z.ZodType<T>, value: unknown, place: InputLocation)
     place,
     "expected the JSON of kcat -L -J, found JSON that is truncated or edited. Pass the whole output",
   )
-}
-
-function tryParseJson(json: string): unknown {
-  try {
-    return JSON.parse(json)
-  } catch {
-    return undefined
-  }
 }
 
 /** kcat prints no line break after its JSON, so a prompt may follow. No name in that JSON has a brace. */

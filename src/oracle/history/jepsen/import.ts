@@ -1,4 +1,5 @@
-import { formatData, formatList, isMap } from "../../../support/text.ts"
+import { isRecord } from "../../../support/collections.ts"
+import { formatData, formatList } from "../../../support/text.ts"
 import type { History, LeftOut } from "../read/history.ts"
 import { newSkippedOperations } from "../read/skipped.ts"
 import { importLogs } from "./logs.ts"
@@ -48,7 +49,7 @@ function trackOtherProcesses(file: History): History {
       skipped = own
       for (const event of file.events(isWanted)) {
         const { data, number } = event
-        if (isMap(data) && !isOfClient(data) && data.process !== "nemesis") {
+        if (isRecord(data) && !isOfClient(data) && data.process !== "nemesis") {
           const process = formatData(data.process)
           others.add(process)
           // A process that injects faults has only `info`.

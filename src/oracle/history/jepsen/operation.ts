@@ -2,8 +2,8 @@
 // the nemesis (Jepsen's fault injector).
 
 import * as z from "zod"
+import { isRecord } from "../../../support/collections.ts"
 import { formatPath } from "../../../support/problem.ts"
-import { isMap } from "../../../support/text.ts"
 import { validateData } from "../../../support/validate.ts"
 import { label } from "../read/event-fields.ts"
 import { badHistory, type History } from "../read/history.ts"
@@ -44,13 +44,13 @@ const hasType = ({ type }: Readonly<Record<string, unknown>>): boolean =>
 
 /** Clients have numbers. The nemesis, which causes faults, has a name, and its operations may have any form. */
 export function isOfClient(data: unknown): boolean {
-  const process = isMap(data) ? data.process : undefined
+  const process = isRecord(data) ? data.process : undefined
   return process === undefined || (typeof process === "number" ? process >= 0 : /^\d+$/.test(String(process)))
 }
 
 /** Whether an event without a header is one of Jepsen's. Ours name a partition or a path, or are about a session. */
 export function isJepsenOperation(data: unknown): boolean {
-  if (!isMap(data) || !hasType(data) || ["format", "partition", "path", "topic"].some((key) => key in data))
+  if (!isRecord(data) || !hasType(data) || ["format", "partition", "path", "topic"].some((key) => key in data))
     return false
   if ("value" in data || data.process === "nemesis") return true
   const isOurs = ["key", "op", "topics", "operations"].some((key) => key in data)
@@ -59,7 +59,7 @@ export function isJepsenOperation(data: unknown): boolean {
 
 /** Checks the operation of a client. The usual one needs no schema, which would take longer than judging it. */
 export function parseOperation(source: History, data: unknown, number: number): JepsenOperation {
-  if (isMap(data) && hasType(data) && typeof data.f === "string" && Number.isSafeInteger(data.process))
+  if (isRecord(data) && hasType(data) && typeof data.f === "string" && Number.isSafeInteger(data.process))
     return createOperation(data, String(data.process), data.f)
   const operation = validateData(jepsenOperation, data)
   if (operation.ok) return createOperation(operation.value, operation.value.process, operation.value.f)

@@ -3,7 +3,7 @@
 // requests stand at the invocation and all responses at the completion, because nothing more is known about their
 // times.
 
-import { isMap } from "../../../support/text.ts"
+import { isRecord } from "../../../support/collections.ts"
 import { type JepsenOperation, type MicroOperation, microOperationsOf } from "./operation.ts"
 import { type ImportedEventFields, type JepsenWorkload, partitionOf, translateOutcome } from "./workload.ts"
 
@@ -97,7 +97,7 @@ type Polled = readonly (readonly [partition: string, records: readonly unknown[]
 
 /** The records of `[:poll {k [[offset v] …]}]`. */
 const polledBy = ([, byKey]: MicroOperation): Polled =>
-  Object.entries(isMap(byKey) ? byKey : {}).flatMap(([key, pairs]) => {
+  Object.entries(isRecord(byKey) ? byKey : {}).flatMap(([key, pairs]) => {
     const records = Array.isArray(pairs)
       ? pairs.filter((pair) => Array.isArray(pair) && typeof pair[0] === "number")
       : []
@@ -111,10 +111,12 @@ const polledBy = ([, byKey]: MicroOperation): Polled =>
  */
 function translatePollResponses(operation: JepsenOperation, polls: readonly Polled[]): readonly ImportedEventFields[] {
   // Maelstrom saves its last polls without their records. A poll that brought nothing has an empty map.
-  const isUnrecorded = microOperationsOf(operation).some((part) => isPoll(part) && !isMap(part[1]))
+  const isUnrecorded = microOperationsOf(operation).some((part) => isPoll(part) && !isRecord(part[1]))
   if (operation.type === "ok" && isUnrecorded) return [{ op: "poll", type: "ok" }]
   const log = operation.fields["rebalance-log"]
-  const partitions = (Array.isArray(log) ? log : []).flatMap((event) => (isMap(event) ? partitionsIn(event.keys) : []))
+  const partitions = (Array.isArray(log) ? log : []).flatMap((event) =>
+    isRecord(event) ? partitionsIn(event.keys) : [],
+  )
   const moved = new Set(partitions)
   const polled = new Map<string, readonly unknown[]>()
   const apart: ImportedEventFields[] = []

@@ -1,7 +1,8 @@
 // Translates Jepsen's `read`, `write` and `cas` operations to our register events. register-shape.ts has found out
 // before how the values are wrapped.
 
-import { formatCount, formatData, isMap, truncateLine } from "../../../support/text.ts"
+import { isRecord } from "../../../support/collections.ts"
+import { formatCount, formatData, truncateLine } from "../../../support/text.ts"
 import type { History, LeftOut, NumberedEvent } from "../read/history.ts"
 import { listScalars, newSkippedOperations } from "../read/skipped.ts"
 import type { RegisterEvent } from "../register/events.ts"
@@ -64,7 +65,7 @@ const leftOut = ([f, times]: readonly [string, number]): LeftOut => ({
 })
 
 function toNote(data: unknown): object {
-  const { process, f, value = null } = isMap(data) ? data : {}
+  const { process, f, value = null } = isRecord(data) ? data : {}
   return {
     type: "note",
     text: truncateLine([process, f, ...(value === null ? [] : [value])].map(formatData).join(" "), 100),

@@ -2,7 +2,7 @@
 // recorders.
 
 import * as z from "zod"
-import { isMap } from "../../../support/text.ts"
+import { isRecord } from "../../../support/collections.ts"
 import { createCoercion } from "./lenient.ts"
 import { newMismatch, type SchemaMismatch } from "./mismatch.ts"
 
@@ -30,7 +30,7 @@ function createParser(schema: z.ZodType): Parser {
   return (given) => {
     let data = coerce(given)
     let parsed = compiled.safeParse(data, stopAtFirstError)
-    if (!parsed.success && isMap(given) && given.value === null) {
+    if (!parsed.success && isRecord(given) && given.value === null) {
       // A request that needs a value may send null, as a tombstone does.
       data = { ...(data as object), value: null }
       parsed = compiled.safeParse(data, stopAtFirstError)

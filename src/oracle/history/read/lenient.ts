@@ -3,8 +3,8 @@
 // number, and `null` is dropped only where it is no valid value.
 
 import type * as z from "zod"
+import { isRecord } from "../../../support/collections.ts"
 import { itemAt, type SchemaShape, shapeOf } from "../../../support/shape.ts"
-import { isMap } from "../../../support/text.ts"
 
 /** Returns the data itself if it needs no correction, and else a copy. */
 type Coercion = (data: unknown) => unknown
@@ -33,7 +33,7 @@ function buildCoercion(alternatives: readonly SchemaShape[], isOptional: boolean
     if (typeof data !== "object") return data
     if (data === null) return takesNull ? null : undefined
     if (Array.isArray(data)) return inList === undefined ? data : inList(data)
-    return inMap !== undefined && isMap(data) ? inMap(data) : data
+    return inMap !== undefined && isRecord(data) ? inMap(data) : data
   }
 }
 

@@ -2,8 +2,8 @@
 // message is computed from an excerpt with a few items of each list, and its indexes are then mapped back.
 
 import type * as z from "zod"
+import { isRecord } from "../../../support/collections.ts"
 import { type DataPath, formatPath } from "../../../support/problem.ts"
-import { isMap } from "../../../support/text.ts"
 import { validateData } from "../../../support/validate.ts"
 
 /** Why data does not fit a schema. */
@@ -34,7 +34,7 @@ const startAt = (key: PropertyKey | undefined): number => (typeof key === "numbe
 /** The data with a few items of each list, among them the one that a path leads to. */
 function excerpt(data: unknown, [key, ...rest]: SchemaMismatch["path"]): unknown {
   const part = (value: unknown, at: PropertyKey): unknown => excerpt(value, at === key ? rest : [])
-  if (isMap(data)) return Object.fromEntries(Object.entries(data).map(([at, value]) => [at, part(value, at)]))
+  if (isRecord(data)) return Object.fromEntries(Object.entries(data).map(([at, value]) => [at, part(value, at)]))
   const start = startAt(key)
   return Array.isArray(data) ? data.slice(start, start + itemsMax).map((item, at) => part(item, start + at)) : data
 }

@@ -1,7 +1,7 @@
 // Keeps the operations that no checker gets, because their name or form is unknown. Such an operation may have changed
 // the system, so a response that it can explain is no certain violation.
 
-import { isMap } from "../../../support/text.ts"
+import { isRecord } from "../../../support/collections.ts"
 import type { HistoryEvent } from "./line.ts"
 
 /** An operation that was left out, and may have taken effect. Its lines are in the numbers of the events. */
@@ -70,7 +70,7 @@ export const isReading = ({ f }: SkippedOperation): boolean => isNamedAs(f, read
 /** The strings and numbers in a value, at any depth. */
 export function listScalars(data: unknown): readonly string[] {
   if (Array.isArray(data)) return data.flatMap(listScalars)
-  if (isMap(data)) return Object.entries(data).flatMap(listScalars)
+  if (isRecord(data)) return Object.entries(data).flatMap(listScalars)
   return data === null || data === undefined ? [] : [String(data)]
 }
 

@@ -18,7 +18,7 @@ interface PlanNote {
 }
 
 /** The result of checking a change plan. */
-export interface PlanReport extends Report<PlanFinding> {
+export interface ChangePlanReport extends Report<PlanFinding> {
   /** Each step, beginning with the start, and what one more failure of each type costs there. */
   readonly steps: readonly {
     readonly number: number
@@ -37,7 +37,7 @@ export interface PlanReport extends Report<PlanFinding> {
   readonly seed: number
 }
 
-export function toPlanReport({ report, assessment, proposal, seed }: PlanCheck): PlanReport {
+export function toPlanReport({ report, assessment, proposal, seed }: PlanCheck): ChangePlanReport {
   const { plan, costs, notRequired, withoutPlan, runs, races } = assessment
   const toNote = (harm: Harm): PlanNote => ({
     requirement: harm.requirement,

@@ -6,8 +6,6 @@ import { fileIn, quorate, toyRoot } from "../../test/helpers/toy-io.ts"
 import { assertRuns, clusterRuns, lostRecords, saveIncident, simulate, step, troublesOf } from "../index.ts"
 import { upTo } from "../model/up-to.ts"
 import { packageRoot } from "../support/package-root.ts"
-import { createDocument } from "../support/yaml/document.ts"
-import { loadIncident } from "./load.ts"
 
 const root = toyRoot()
 const ids = upTo(30)

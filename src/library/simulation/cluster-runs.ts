@@ -32,7 +32,7 @@ import { drawAimedRun } from "./weak-settings.ts"
 import type { GivenWeights } from "./weights.ts"
 
 export interface EventOptions<Name extends SimulatedModel = SimulatedModel> {
-  /** How likely each event is. A write, a crash and a restart have 10 by default. Events that lose data by design have 0. */
+  /** How likely each event is. By default, a write and a crash have 6, or 10 in a basic search. Events that lose data by design have 0. */
   readonly weights?: { readonly [Event in EventName<Name>]?: number }
   /** Multiplies the default weights of the events that `weights` does not name. With 0, only the named events happen. */
   readonly otherWeights?: number

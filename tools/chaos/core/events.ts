@@ -40,7 +40,10 @@ export type StampedEvent<Data> = Readonly<Data & { at: number; number: number }>
 
 export type EventsByKind<Data> = { readonly [Kind in keyof Data]: readonly StampedEvent<Data[Kind]>[] }
 
-/** Whether an exit is a crash even after a stop signal. A shell reports SIGABRT and SIGSEGV as 134 and 139. */
+/**
+ * Whether an exit is a crash even after a stop signal. A shell reports SIGABRT and SIGSEGV as 134 and 139. Other exit
+ * codes are not, because launchers and runtimes also return them when SIGTERM ends a healthy program.
+ */
 export const isFatalExit = ({ error = "" }: LifecycleEventData["exit"]): boolean =>
   /^(SIG(SEGV|ABRT|BUS|ILL|FPE)|exit code 13[49])$/.test(error)
 

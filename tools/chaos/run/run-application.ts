@@ -98,7 +98,10 @@ function observeRequest(
   if (moment !== "appended") instance.holds.forEach(request.hold)
 }
 
-/** A consumer that starts at `latest` must have its positions before the first input. */
+/**
+ * A consumer that starts at `latest` must have its positions before the first input. So this waits for its Fetch
+ * requests. A reader such as Spark only polls the end offsets until there is data, so that counts too after a while.
+ */
 async function waitUntilReady(
   context: KafkaRunContext,
   { supervisor, traffic: { fetched } }: RunComponents,

@@ -1,5 +1,7 @@
 // Applies compaction, retention and producer expiry to the replicas of a served cluster. The model has no sizes or
-// times, so this file chooses what to remove, and the driver then changes the log.
+// times, so this file chooses what to remove, and the driver then changes the log. Unlike Kafka's, this cleaner has no
+// offset map that could fill up. Removed batches no longer count for `--memory`, but each offset in a gap still takes
+// about 8 bytes per replica.
 
 import type { BrokerId, PartitionName } from "../../../src/model/broker/ids.ts"
 import type { Replica } from "../../../src/model/broker/replica/state.ts"

@@ -6,7 +6,7 @@ import { storedIn } from "../../../src/model/transactions/group/offset-store.ts"
 import { consumerCodec } from "../consumer-codec.ts"
 import type { ClusterServer } from "../server.ts"
 
-/** When a check first found each generation of a group empty. */
+/** When a check first found each generation of a group empty. So offsets can expire one check later than in Kafka. */
 const emptySince = new WeakMap<ClusterServer, ReadonlyMap<string, number>>()
 
 /** The offsets of such a group count from when its last member left, and all others from their commit (KIP-211). */

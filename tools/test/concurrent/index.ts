@@ -123,7 +123,10 @@ export class ConcurrentTest {
   }
 }
 
-/** If the second phase alone was chosen, it uses all features. */
+/**
+ * The clients use only the features whose guarantees held in the first phase. If the second phase alone was chosen, it
+ * uses all features.
+ */
 function findSkipReason(
   feature: string,
   { features, divergences }: PhaseResults,

@@ -1,3 +1,9 @@
+/*
+ * The broker faults on real brokers. Leaders and coordinators move by a reassignment and a preferred election. A crash
+ * first stops replication from the broker, and the broker restarts once the controller has fenced it. Relays between
+ * the brokers hold the followers' fetches. A fault lasts until all replicas are in sync again.
+ */
+
 import { startupPolling } from "../../../real-servers/waiting.ts"
 import type { MessageFields, RunningTimeout, StoredRecord, Undo } from "../../../serve/index.ts"
 import { findError } from "../../../wire/kafka/errors.ts"

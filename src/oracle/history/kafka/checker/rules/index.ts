@@ -1,6 +1,13 @@
 // The second half of the Kafka checker: runs the rules on the facts of the whole history. Their order matters, because
 // the early rules add facts that the later ones use, such as the batch of a record or the outcome of a transaction.
 // Rules about lost records are skipped if records may vanish legitimately (`mayVanish`), as with compaction.
+//
+// No rule may forbid these, because they are valid in Kafka:
+// - Transactions interleave, and a reader sees one partition's part of a transaction long before another's.
+// - An abort does not rewind the consumer.
+// - Committed offsets may decrease, and a stale coordinator may return an old one.
+// - Two consumers read one partition concurrently, until a removed member learns of its removal.
+// - A response has records at and above its own high watermark, which is looked up first (Partition.readRecords).
 
 import { groupBy } from "../../../../../support/collections.ts"
 import type { PartitionHistory } from "../partition.ts"

@@ -104,7 +104,8 @@ const withBudget = <S>(plain: Action<S>, budget: string): Action<S> => ({
  * How the state splits into components, which are compared and cached separately. For each key of the state: `one` keeps
  * it whole (`counter`), `each` splits it by entry (`brokers.1`), and `eachField` by the fields of each entry
  * (`replicas.1.log`). The engine caches results by the components that a guard or an effect read. So with finer components
- * your code has to run less often.
+ * your code has to run less often. It then gets each split record as a proxy, so an `alwaysNext` property cannot
+ * compare such records with `===`.
  */
 export type Components<S> = { readonly [K in keyof S]: "one" | "each" | "eachField" }
 

@@ -112,7 +112,7 @@ export interface KraftVoteInput {
 export interface ZabVote {
   readonly leader: number
   readonly epoch: number
-  /** A later transaction has a larger zxid. */
+  /** The epoch times 1,000,000, plus a counter. So a later transaction has a larger zxid. */
   readonly zxid: number
 }
 

@@ -30,7 +30,11 @@ export interface Rules {
   readonly acknowledge?: ReplacedRule<AcknowledgeInput, AcknowledgeResult>
   /** Whether a leader proposes to add a follower to the ISR. */
   readonly joinIsr?: ReplacedRule<JoinIsrInput, boolean>
-  /** Whether a leader proposes to remove a follower from the ISR. The controller removes fenced brokers regardless. */
+  /**
+   * Whether a leader proposes to remove a follower from the ISR. The controller removes fenced brokers regardless.
+   * A removal before the lag time is exceeded spends no budget. It is a step of its own, so the follower's next fetch
+   * may arrive first, and always does with `prompt: [fetches]`.
+   */
   readonly leaveIsr?: ReplacedRule<LeaveIsrInput, boolean>
   /** The replica that the controller elects, or null for none. A leader from outside the ISR is alone in the new ISR. */
   readonly electLeader?: ReplacedRule<ElectLeaderInput, number | null>

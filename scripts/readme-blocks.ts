@@ -20,7 +20,14 @@ import { headlineFigures } from "./headline-figures.ts"
 import { listCurrentBugs, listCurrentEntries } from "./obstacles.ts"
 import { peerTable } from "./peer-table.ts"
 import { conditional, goals, propertiesByTopic } from "./property-tables.ts"
-import { implementationOutput, incidentOutput, planOutput, suiteOutput } from "./readme-outputs.ts"
+import {
+  gateOutput,
+  implementationOutput,
+  incidentOutput,
+  planOutput,
+  proofOutput,
+  suiteOutput,
+} from "./readme-outputs.ts"
 
 /** A generated part of a page. */
 export interface ReadmeBlock {
@@ -177,6 +184,7 @@ export async function searchBlocks(): Promise<readonly ReadmeBlock[]> {
       judgedBlock(cwd),
       { name: "suite-output", page: "README.md", text: fenced("text", await suiteOutput()) },
       { name: "incident-output", page: "README.md", text: fenced("console", incidentOutput()) },
+      { name: "gate-output", page: "README.md", text: fenced("console", gateOutput()) },
       { name: "plan-verdict", page: "README.md", text: fenced("console", planOutput()) },
       { name: "plan", page: plansPage, text: codeBlock("yaml", planFile) },
       { name: "plan-output", page: plansPage, text: shell(["check", planFile], printed(["check", planFile])) },
@@ -187,6 +195,12 @@ export async function searchBlocks(): Promise<readonly ReadmeBlock[]> {
     rmSync(cwd, { recursive: true, force: true })
   }
 }
+
+export const proofBlock = (): ReadmeBlock => ({
+  name: "proof-output",
+  page: "README.md",
+  text: fenced("text", proofOutput()),
+})
 
 const marked = (name: string): RegExp => new RegExp(`(<!-- generated: ${name} -->\n)(.*?)(<!-- end -->)`, "s")
 

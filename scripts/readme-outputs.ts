@@ -70,6 +70,18 @@ export const incidentOutput = (): string => fileOutput("replay", "incident.yaml"
 
 export const planOutput = (): string => fileOutput("check", "plan.yaml", "plan:", /^ {2}Safer plan:/)
 
+export function gateOutput(): string {
+  const output = printed(["survive", "docker-compose.yml"], join(packageRoot, "examples"))
+  return `$ npx quorate survive docker-compose.yml\n${excerpt(output, /^✗ One lost disk/, /^ {2}Fix:/)}`
+}
+
+/** It takes about a minute. */
+export function proofOutput(): string {
+  const output = printed(["check", "three-brokers"]).replace(new RegExp(`; ${formatBuild()}.*`), "")
+  const [verdict] = output.split("\n").filter((line) => line.startsWith("✓"))
+  return `${verdict}\n${excerpt(output, /^ {2}Checked \d+ properties/, /sample of \d+ states/)}`
+}
+
 /** Its last lines name the temporary file with the saved run. */
 export async function implementationOutput(): Promise<string> {
   const failure = await failureOf(findExample("typescript", "assertImplementation"))

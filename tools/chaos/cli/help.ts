@@ -42,7 +42,7 @@ Input
 
 Expected output
   --output TOPIC,…          the topics that the application writes
-  --dead-letter TOPIC,…     its dead-letter topics, unless they are named *.DLT, *-dlq or dead-*
+  --dead-letter TOPIC,…     its dead-letter topics, unless their names have the part dlq, dlt or dead
   --results CMD             a shell command that prints what the service has stored, one row per line
   --processed REGEX         count a matching log line, or its first group, as an output
   --expect MODE             where each input must arrive (default: in each output that got every input without faults).

@@ -21,7 +21,7 @@ export interface ChaosOptions
   readonly input?: string | readonly string[] | undefined
   /** The topics that the application writes. */
   readonly output?: string | readonly string[] | undefined
-  /** An input that arrives in one of these topics counts as handled. `*.DLT`, `*-dlq` and `dead*` need no option. */
+  /** An input that arrives in one of these topics counts as handled. A name with the part `dlq`, `dlt` or `dead` needs no option. */
   readonly deadLetter?: string | readonly string[] | undefined
   /** Your own input records. Default: generated records with keys such as `order-4`. */
   readonly records?: readonly InputRecord<string | Uint8Array | null>[] | undefined

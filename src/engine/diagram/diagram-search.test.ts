@@ -1,6 +1,7 @@
 import { expect, test } from "vitest"
 import { findWrongModel, harshOptions, listDifferences, prove } from "../../../test/helpers/diagram.ts"
 import { action, afterHealing, always, alwaysForEach, alwaysNext, type Model, replay, type Step } from "../index.ts"
+import { DiagramSearch } from "./diagram-search.ts"
 
 // biome-ignore lint/suspicious/noExplicitAny: each model has another state
 type State = any
@@ -180,6 +181,28 @@ test("a violation is found although the set never stops growing", () => {
   expect(
     prove(model, [never((s) => s.count === 200)], { sizes: { firstCheck: 300, interval: 10 } }).violation?.length,
   ).toBe(200)
+})
+
+test("a set that grows only in its last level is seen to grow, and is checked meanwhile", () => {
+  const actions = [
+    act(
+      "Arm",
+      ({ armed }) => !armed,
+      (state) => {
+        state.armed = true
+      },
+    ),
+    act(
+      "Tick",
+      () => true,
+      (state) => state.count++,
+    ),
+  ]
+  const model = { name: "endless", initial: { armed: false, count: 0 }, actions }
+  const sizes = { firstCheck: 300, interval: 10, workPerRun: Number.POSITIVE_INFINITY }
+  const search = new DiagramSearch(model, [never(({ count }) => count === 200)], { nameLevel: String, sizes })
+  let left = 5_000
+  expect(search.advance(() => left-- < 0)?.violation?.length).toBe(200)
 })
 
 test("liveness is only sampled, so it passes and never holds", () => {

@@ -2,32 +2,44 @@
 //
 // A rule may learn more after a node was closed. So the search goes in rounds, each of which closes every node again. It
 // ends with a round that has added no state and learned nothing: that round has fired every rule on every state.
+//
+// The first round climbs from the last level to the first. So the set is also seen to grow if most of the work is in the lower levels.
 
 import type { Nodes } from "./nodes.ts"
 import { terminal } from "./nodes.ts"
 import type { Closing, Saturation } from "./saturation.ts"
 import type { Diagram } from "./selection.ts"
 
+const newClosing = (edges: Map<number, number>): Closing => ({
+  edges,
+  pending: new Set(edges.keys()),
+  isOutermost: true,
+})
+
 export class Reachable {
   isComplete = false
   readonly #nodes: Nodes
   readonly #saturation: Saturation
   /** The set at the beginning of the round. */
-  #before = terminal
+  #before: number
   #lessonsBefore = -1
-  /** The first level during a round. */
-  #top: Closing | undefined
+  /** The node that a round is closing, and its level. Above it, each state has the initial values. */
+  #top: Closing | undefined = newClosing(new Map([[0, terminal]]))
+  #level: number
 
   constructor({ nodes, levels }: Diagram, saturation: Saturation) {
     this.#nodes = nodes
     this.#saturation = saturation
-    for (let level = levels.count - 1; level >= 0; level -= 1)
-      this.#before = nodes.fromEdges(level, new Map([[0, this.#before]]))
+    this.#level = levels.count - 1
+    this.#before = this.root
   }
 
   /** Each of its states is reachable, by way of states in this set. */
   get root(): number {
-    return this.#top === undefined ? this.#before : this.#nodes.fromEdges(0, this.#top.edges)
+    if (this.#top === undefined) return this.#before
+    let node = this.#nodes.fromEdges(this.#level, this.#top.edges)
+    for (let level = this.#level - 1; level >= 0; level -= 1) node = this.#nodes.fromEdges(level, new Map([[0, node]]))
+    return node
   }
 
   /** Goes on until the set is complete, or the meter pauses it. */
@@ -36,7 +48,12 @@ export class Reachable {
     while (!this.isComplete) {
       saturation.learn()
       this.#top ??= this.#beginRound()
-      saturation.closeEdges(0, this.#top)
+      saturation.closeEdges(this.#level, this.#top)
+      if (this.#level > 0) {
+        this.#top = newClosing(new Map([[0, nodes.fromEdges(this.#level, this.#top.edges)]]))
+        this.#level -= 1
+        continue
+      }
       saturation.learn()
       const { root } = this
       const hasLearned = saturation.lessons !== this.#lessonsBefore
@@ -54,7 +71,7 @@ export class Reachable {
     const edges = this.#nodes.edgesOf(this.#before)
     const done = new Map<number, number>()
     for (const [value, child] of edges) edges.set(value, this.#saturation.closeAll(child, done))
-    return { edges, pending: new Set(edges.keys()) }
+    return newClosing(edges)
   }
 
   /** For `Nodes.collect`. */

@@ -24,6 +24,8 @@ export interface ProbedRule {
 export interface Closing {
   readonly edges: Map<number, number>
   readonly pending: Set<number>
+  /** Set if no other operation is under way, so that the rules can learn between two edges. */
+  readonly isOutermost?: true
 }
 
 const noImage = 0
@@ -78,7 +80,7 @@ export class Saturation {
     return answer
   }
 
-  /** Takes in new components, reads and writes. No operation may be under way below the first level. */
+  /** Takes in new components, reads and writes. No operation may be under way, apart from the outermost closing. */
   learn(): void {
     while (this.#queries.hasNews) {
       this.#queries.hasNews = false
@@ -154,7 +156,7 @@ export class Saturation {
     for (let isComplete = true; ;) {
       const before = closing.edges.get(value)
       const staying = rules.filter((rule) => this.#fire(rule, level, value, closing))
-      const hasNews = level === 0 && this.#queries.hasNews
+      const hasNews = closing.isOutermost === true && this.#queries.hasNews
       if (hasNews) this.learn()
       const hasGrown = closing.edges.get(value) !== before
       if (isComplete && !hasGrown && !hasNews) return

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process"
-import { readdirSync, readFileSync } from "node:fs"
+import { readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { beforeAll, expect, test } from "vitest"
 import { packageRoot } from "../../src/support/package-root.ts"
@@ -12,7 +12,13 @@ const program = join(root, "hashicorp-raft")
 
 const go = (...args: string[]): string => execFileSync("go", args, { cwd: example, encoding: "utf8", stdio: "pipe" })
 
-beforeAll(() => void go("build", "-buildvcs=false", "-o", program, "."))
+/** Takes the random choices out of Go's runtime. Without it, the same seed makes other runs each time. */
+let overlay: string
+
+beforeAll(() => {
+  overlay = `-overlay=${go("run", "./overlay", join(root, "overlay")).trim()}`
+  go("build", overlay, "-buildvcs=false", "-o", program, ".")
+})
 
 async function check(flags: readonly string[], ...options: string[]) {
   const { out, err } = await quorateLive(root, ["test", "--adapter", "--json", ...flags, "--", program, ...options])
@@ -21,7 +27,7 @@ async function check(flags: readonly string[], ...options: string[]) {
 }
 
 test("the library alone shows each of its bugs, and no control does", () => {
-  const output = go("test", "-count=1", "-v", "./bugs")
+  const output = go("test", overlay, "-vet=off", "-cpu=1", "-count=1", "-v", "./bugs")
   expect(output.match(/--- PASS: \w+\/bug/g)).toHaveLength(10)
   expect(output.match(/--- PASS: \w+\/control/g)).toHaveLength(10)
 })
@@ -42,9 +48,25 @@ test("logs differ only if heartbeats bypass the main loop", async () => {
   expect((await check(replay)).verdict).toBe("passed")
 })
 
+test("a run repeats although a select of the library has two ready cases", async () => {
+  // When its append returns, the goroutine for node 2 can go on with the next write or with the transfer.
+  const events = [
+    { id: 1, op: "elect", node: 1, peers: [2, 3] },
+    { id: 2, op: "write", node: 1, peers: [], count: 3 },
+    { id: 3, op: "transferLeadership", node: 1, peers: [2, 3], target: 2 },
+    { id: 4, op: "flush", node: 1, peers: [2, 3] },
+  ]
+  const file = join(root, "transfer.json")
+  writeFileSync(
+    file,
+    JSON.stringify({ format: "quorate-implementation/2", subject: "nodes", nodes: 3, seed: 4, events }),
+  )
+  expect(await check(["--replay", file])).toMatchObject({ verdict: "passed", notes: [] })
+})
+
 test("a short check uses each step, hits a known bug, and finds nothing new", async () => {
   const report = await check(["--seed", "1", "--runs", "40", "--known", known])
-  expect(report).toMatchObject({ verdict: "passed", leftOut: ["powerLoss", "changeVoters"], unused: [] })
+  expect(report).toMatchObject({ verdict: "passed", leftOut: ["powerLoss", "changeVoters"], unused: [], notes: [] })
   expect(report.known.find(({ file }: { file: string }) => file.endsWith("stale-tail.json")).runs).toBeGreaterThan(0)
   const { operations, messages, seen } = report
   const counts = {

@@ -24,12 +24,22 @@ func TestFastHeartbeat(t *testing.T) {
 		if oldLeader.LeadershipTransferToServer(serverID(2), address(2)).Error() == nil {
 			t.Fatal("the transfer has not timed out")
 		}
-		c.use(only(func(from, to int, request any) bool {
-			return from == 2 && (to == 3 || isHeartbeat(request) && heartbeatArrives)
-		}))
+		deposed := make(chan struct{}, 1)
+		c.use(func(from, to int, request any, deliver func() error) error {
+			switch {
+			case from == 2 && to == 3:
+				return deliver()
+			case from == 2 && isHeartbeat(request) && heartbeatArrives:
+				defer func() { deposed <- struct{}{} }()
+				return deliver()
+			}
+			return errLost
+		})
 		close(arrives)
-		for waited := 0; waited < 300 && oldLeader.State() == raft.Leader; waited++ {
-			time.Sleep(time.Millisecond)
+		// The write must follow in the same instant, because the timer of the lease would wake the main loop.
+		select {
+		case <-deposed:
+		case <-time.After(300 * time.Millisecond):
 		}
 		oldLeader.Apply([]byte("never committed"), 0)
 		time.Sleep(time.Millisecond)

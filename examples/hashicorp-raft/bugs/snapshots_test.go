@@ -100,6 +100,8 @@ func TestForgottenChange(t *testing.T) {
 		if getsSnapshot {
 			c.must(c.nodes[1].Snapshot().Error())
 		}
+		// An append from before the snapshot may be under way. If it succeeded, node 3 would need no snapshot.
+		time.Sleep(2 * latency)
 
 		c.use(among([]int{1, 2, 3, 4}))
 		c.write(1, "second")

@@ -13,6 +13,9 @@ import (
 	"github.com/hashicorp/raft"
 )
 
+// Each call takes some time, because the fake clock would stand still in an endless exchange.
+const latency = 5 * time.Millisecond
+
 type transport struct {
 	*raft.NetworkTransport
 	id      int
@@ -29,8 +32,7 @@ func (c *cluster) newTransport(id int) *transport {
 
 func (t *transport) call(target raft.ServerID, request any, deliver func() error) error {
 	to, _ := strconv.Atoi(string(target))
-	// Each call takes some time, because the fake clock would stand still in an endless exchange.
-	time.Sleep(5 * time.Millisecond)
+	time.Sleep(latency)
 	return t.cluster.network.Load().(network)(t.id, to, request, deliver)
 }
 

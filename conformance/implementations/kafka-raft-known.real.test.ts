@@ -12,6 +12,7 @@ const failures: Readonly<Record<string, readonly [string, string]>> = {
   "defeated-candidate": ["no-node-fails", "must be in the set of voters"],
   "forgotten-voters": ["voters-agree", "still has no voters"],
   "late-acknowledgement": ["no-node-fails", "Unexpected acknowledgement from non-voter"],
+  "removed-controller-follower": ["majority-acknowledges-writes", "Node 3 was to be removed and does not list itself"],
   "removed-controller-snapshot": ["majority-acknowledges-writes", "Node 1 was to be removed and does not list itself"],
   "removed-controller": ["majority-acknowledges-writes", "Node 1 was to be removed and does not list itself"],
   "skipped-voters-loss": ["leader-has-committed-entries", "Node 1 leads in epoch 3 without entry 7"],

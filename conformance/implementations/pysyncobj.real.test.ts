@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs"
+import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { beforeAll, expect, onTestFinished, test } from "vitest"
 import { AdapterProgram } from "../../src/adapters/connect/program.ts"
@@ -24,11 +24,11 @@ async function check(options: readonly string[], ...flags: string[]) {
 
 const search = ["--nodes", "3", "--runs", "30", "--shrink-runs", "1"]
 
-test("the saved run shows the lost write", async () => {
-  const {
-    violations: [difference],
-  } = await check(["--replay", example("lost-write.json")])
-  expect(difference?.rule).toBe("committed-logs-agree")
+test("each known run fails as it was saved, and a check goes on past them", async () => {
+  const { verdict, known } = await check(["--known", example("known"), "--seed", "1", "--runs", "5"])
+  expect(verdict).toBe("passed")
+  expect(known).toHaveLength(readdirSync(example("known")).length)
+  for (const { file, reproduces } of known) expect(reproduces, file).toBe(true)
 })
 
 test("the saved run shows the stuck follower", async () => {
@@ -38,30 +38,11 @@ test("the saved run shows the stuck follower", async () => {
   expect(difference?.rule).toBe("every-node-catches-up")
 })
 
-test.each(["repeated-snapshot", "old-response"])("in %s, a follower lacks a counted entry", async (name) => {
-  const {
-    violations: [difference],
-  } = await check(["--replay", example(`${name}.json`)])
-  expect(difference?.rule).toBe("counted-entries-are-stored")
-})
-
-test("an old response lets a leader commit an entry that the next leader lacks", async () => {
-  const {
-    violations: [difference],
-  } = await check(["--replay", example("old-response-commit.json")])
-  expect(difference?.rule).toBe("leader-has-committed-entries")
-})
-
 test("after a restart, a write gets the result of an earlier read", async () => {
-  const { err } = await quorateLive(root, [
-    "test",
-    "--adapter",
-    "--replay",
-    example("reused-request.json"),
-    "--",
-    ...adapter,
+  const { violations } = await check(["--replay", example("known/reused-request.json")])
+  expect(violations).toMatchObject([
+    { rule: "no-node-fails", detail: expect.stringContaining("result of another call") },
   ])
-  expect(err).toContain("request 2 is a write, so its result cannot be []")
 })
 
 // No event breaks a connection between two messages of one step, so this test delivers each message itself.
@@ -114,7 +95,7 @@ test("a repeated snapshot loses an acknowledged write if the leader fails right 
 })
 
 /** An older snapshot takes back applied values before it loses any. */
-const pastSnapshots = ["--known", example("repeated-snapshot.json"), "--skip-rule", "commits-only-grow"]
+const pastSnapshots = ["--known", example("known/repeated-snapshot.json"), "--skip-rule", "commits-only-grow"]
 
 test("a search finds the lost write", async () => {
   // A read is a command in the log, so the same bug also makes it stale.

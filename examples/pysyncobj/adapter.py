@@ -1,7 +1,7 @@
 """Lets Quorate drive PySyncObj's nodes, with their real journals and snapshots, but without sockets, threads or real time.
 
     pip install -r requirements.txt
-    npx quorate test --adapter -- python3 adapter.py [--without snapshot,crash] [--batch-bytes 20]
+    npx quorate test --adapter [--known known] -- python3 adapter.py [--without snapshot,crash] [--batch-bytes 20]
 """
 import argparse, json, pickle, random, sys, tempfile, traceback
 
@@ -15,6 +15,10 @@ ROLES = ["follower", "candidate", "leader"]
 # LEADER_CHANGED is not among them, because the old leader may have replicated the forwarded command.
 REJECTIONS = {FAIL_REASON.QUEUE_FULL, FAIL_REASON.MISSING_LEADER, FAIL_REASON.NOT_LEADER, FAIL_REASON.DISCARDED}
 syncobj.PIPE_NOTIFIER_ENABLED = False  # There is no thread to wake, and PySyncObj never closes that pipe.
+
+
+class WrongResult(Exception):
+    """The library has given a call the result of another one."""
 
 
 class Values(SyncObj):
@@ -71,6 +75,8 @@ class Host(Transport):
         def respond(result, error):
             if error != FAIL_REASON.SUCCESS:
                 result = "rejected" if error in REJECTIONS else "unknown"
+            elif (result == "acknowledged") != (step["op"] == "write"):
+                raise WrongResult("a call has got the result of another call")
             self.responses.append({"request": step["request"], "result": result})
 
         syncobj.monotonicTime = lambda: self.now
@@ -143,6 +149,8 @@ if unknown := set(without) - {"", *OPTIONAL_STEPS}:
 for request in map(json.loads, sys.stdin):
     try:
         response = {"result": handle(request)}
+    except WrongResult as error:
+        response = {"failure": str(error)}
     except Exception as error:
         is_ours = traceback.extract_tb(error.__traceback__)[-1].filename == __file__
         response = {"error" if is_ours else "failure": traceback.format_exc(limit=-2)}

@@ -14,7 +14,7 @@ interface Library {
 }
 
 const run = (folder: string, program: string, ...args: readonly string[]): string =>
-  execFileSync(program, args, { cwd: folder, encoding: "utf8", maxBuffer: 2 ** 26 })
+  execFileSync(program, args, { cwd: folder, encoding: "utf8", stdio: "pipe", maxBuffer: 2 ** 26 })
 
 /** By the name of the example. */
 export const libraries: Readonly<Record<string, Library>> = {

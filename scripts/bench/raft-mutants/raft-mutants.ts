@@ -53,16 +53,18 @@ async function check(bin: string, adapter: string, mutant: string, options: read
   const { stdout } = spawn(process.execPath, words, { cwd: directory, env, stdio: ["ignore", "pipe", "ignore"] })
   const { verdict, runs, error, violations, difference } = JSON.parse(await text(stdout))
   // 0.6.0 calls the violation `difference`.
-  return { verdict, runs, error: error?.message, rule: (violations?.[0] ?? difference)?.rule }
+  const { rule, detail } = violations?.[0] ?? difference ?? {}
+  return { verdict, runs, error: error?.message, rule, detail }
 }
 
-/** A violation counts only if its run does not violate the same rule without the mutant. */
+/** A violation counts only if its run does not fail in the same way without the mutant. */
 async function isFound(bin: string, adapter: string, { library, id }: RaftMutant): Promise<boolean> {
   const folder = join(checkout, "examples", library, "known")
   const file = join(directory, `${id.replaceAll(/\W/g, "-")}.json`)
   const options = ["--seed", values.seed, "--shrink-runs", "0", "--timeout", "20s", "--save", file]
   const found = await check(bin, adapter, id, existsSync(folder) ? [...options, "--known", folder] : options)
-  const isOfMutant = found.rule !== undefined && (await check(bin, adapter, "", ["--replay", file])).rule !== found.rule
+  const isOfMutant =
+    found.rule !== undefined && (await check(bin, adapter, "", ["--replay", file])).detail !== found.detail
   const outcome = found.error?.split("\n")[0] ?? `${found.rule ?? found.verdict} after ${found.runs} runs`
   console.log(`${library} ${id}: ${outcome}${found.rule && !isOfMutant ? ", also without the mutant" : ""}`)
   return isOfMutant

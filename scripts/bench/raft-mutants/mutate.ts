@@ -25,7 +25,7 @@ const conditions: Readonly<Record<string, (old: string) => string>> = {
 }
 
 /** The line with a mutant that is switched on by `isOn`. Undefined if the operator does not fit it. */
-export function mutateLine(line: string, operator: string, isOn: string): string | undefined {
+function mutateLine(line: string, operator: string, isOn: string): string | undefined {
   if (operator === "drop") return statement.test(line) ? `if !${isOn} { ${line.trim()} }` : undefined
   const [, before, old, after] = condition.exec(line) ?? []
   const changed = old === undefined ? undefined : conditions[operator]?.(old)

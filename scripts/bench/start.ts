@@ -8,7 +8,7 @@ const commands = ["help", "check published/kip-320 --depth 5", "replay KIP-101",
 
 /** Each row's title, with the arguments for Node. */
 const listPrograms = (dist: string): readonly (readonly [title: string, args: readonly string[]])[] => [
-  ['import "quorate"', [join(dist, "src/index.js")]],
+  ['import "quorate"', [join(dist, "index.js")]],
   ...commands.map((command) => [command, [join(dist, "src/cli/bin.js"), ...command.split(" ")]] as const),
 ]
 

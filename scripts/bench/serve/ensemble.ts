@@ -44,7 +44,7 @@ async function firstWriteTable(dist: string, rounds: number): Promise<readonly s
     "ZooKeeper 3.9.4": realStart,
     "`quorate serve --zookeeper 3`": () =>
       servedStart(join(dist, "src/cli/bin.js"), "serve", "--zookeeper=3", "--port=0"),
-    "`startEnsemble()`": () => servedStart("-e", script, join(dist, "tools/serve/index.js")),
+    "`startEnsemble()`": () => servedStart("-e", script, join(dist, "serve.js")),
   }).map(([name, start]) => ({ name, start, times: [] as number[] }))
   for (let round = 0; round < rounds; round += 1)
     for (const { start, times } of rows) times.push(Math.round(await start()))

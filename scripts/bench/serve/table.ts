@@ -40,7 +40,7 @@ function ourStarts(dist: string): readonly [first: number, further: number] {
   })
   const hex = request.length.toString(16).padStart(8, "0") + request.toString("hex")
   return JSON.parse(
-    `${execFileSync(process.execPath, [join(import.meta.dirname, "starts.js"), join(dist, "tools/serve/index.js"), hex])}`,
+    `${execFileSync(process.execPath, [join(import.meta.dirname, "starts.js"), join(dist, "serve.js"), hex])}`,
   )
 }
 
@@ -50,7 +50,7 @@ function rate(url: string, size: number, batches: number, topic = "orders"): num
 }
 
 function wear(dist: string): readonly (readonly [number, number])[] {
-  const args = [join(import.meta.dirname, "wear.ts"), join(dist, "tools/serve/index.js"), "1000000"]
+  const args = [join(import.meta.dirname, "wear.ts"), join(dist, "serve.js"), "1000000"]
   return JSON.parse(`${execFileSync(process.execPath, ["--expose-gc", "--import=tsx", ...args])}`)
 }
 

@@ -37,7 +37,7 @@ const create = (path: string, mode = {}): WriteOperation => ({ f: "create", path
 const remove = (path: string): WriteOperation => ({ f: "delete", path })
 
 async function startFilled(dist: string, size: number, toPath: (number: number) => string): Promise<FilledEnsemble> {
-  const server = spawn(process.execPath, ["-e", serverScript, join(dist, "tools/serve/index.js")], {
+  const server = spawn(process.execPath, ["-e", serverScript, join(dist, "serve.js")], {
     stdio: ["ignore", "ignore", "inherit", "ipc"],
   })
   const [port] = await once(server, "message")

@@ -59,7 +59,7 @@ test("stopped clusters leave no handle open", () => {
     const clusters = await Promise.all(Array.from({ length: 20 }, () => startCluster({ http: 0 })))
     for (const { brokers } of clusters) await events.once(net.connect(brokers[0].split(":")[1], "127.0.0.1").on("error", () => {}), "connect")
     await Promise.all(clusters.map((one) => one.stop()))`
-  const args = ["--input-type=module", "-e", program, join(dirname(bundledCommand()), "../index.js")]
+  const args = ["--input-type=module", "-e", program, join(dirname(bundledCommand()), "../../index.js")]
   expect(spawnSync(process.execPath, args, { timeout: 300_000, encoding: "utf8" })).toMatchObject({
     status: 0,
     stderr: "",

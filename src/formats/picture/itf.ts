@@ -52,8 +52,8 @@ function toItfValue(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(toItfValue)
   if (isRecord(value)) {
     const entries = Object.entries(value).filter(([, part]) => part !== undefined)
-    const isRecord = entries.length > 0 && entries.every(([key]) => /^[A-Za-z_]\w*$/.test(key))
-    if (isRecord) return Object.fromEntries(entries.map(([key, part]) => [key, toItfValue(part)]))
+    const hasFieldNames = entries.length > 0 && entries.every(([key]) => /^[A-Za-z_]\w*$/.test(key))
+    if (hasFieldNames) return Object.fromEntries(entries.map(([key, part]) => [key, toItfValue(part)]))
     return {
       "#map": entries.map(([key, part]) => [/^\d{1,15}$/.test(key) ? toItfValue(Number(key)) : key, toItfValue(part)]),
     }

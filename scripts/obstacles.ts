@@ -6,7 +6,7 @@ import { packageRoot } from "../src/support/package-root.ts"
 import { isObstacle } from "../tools/real/reproduce/plan.ts"
 import { planOrSubstitute } from "../tools/real/reproduce/substitute.ts"
 
-/** The defects that a current release has. */
+/** The bugs that a current release has. */
 export function listCurrentEntries(): readonly (Bug | OutOfScopeBug)[] {
   const { bugs, outOfScope } = readCorpus(join(packageRoot, "spec/bugs"))
   return [...bugs, ...outOfScope].filter(isCurrent)

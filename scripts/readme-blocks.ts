@@ -56,8 +56,8 @@ export function quickBlocks(): readonly ReadmeBlock[] {
     { name: "survives", page: "docs/guides/survive.md", text: shell(survive, printed(survive)) },
     { name: "actions", page: "docs/internals/real-code.md", text: actionTables() },
     ...listBugsByGuarantee(listCurrentBugs()).map((block) => ({ ...block, page: "docs/reference/guarantees.md" })),
-    { name: "defects", page: "docs/reference/bugs.md", text: defectsTable() },
-    { name: "group-defects", page: "docs/findings/consumer-groups.md", text: groupDefects() },
+    { name: "current-bugs", page: "docs/reference/bugs.md", text: bugsTable() },
+    { name: "group-bugs", page: "docs/findings/consumer-groups.md", text: groupBugs() },
     { name: "suite", page: "README.md", text: codeBlock("typescript", "examples/durability.test.ts") },
     { name: "figures", page: "README.md", text: headlineFigures() },
     { name: "peers", page: "BENCHMARKS.md", text: peerTable() },
@@ -113,7 +113,7 @@ const glossaryTable = (): string =>
   )
 
 /** Only the names, because `quorate bugs` describes each bug and its fix. */
-function defectsTable(): string {
+function bugsTable(): string {
   const byModel = groupBy(listCurrentEntries(), (entry) => ("model" in entry ? `\`${entry.model}\`` : "None"))
   const rows = [...byModel].map(([model, bugs]) => {
     const names = (kind: EvidenceKind): string =>
@@ -127,7 +127,7 @@ function defectsTable(): string {
 }
 
 /** Those with a real run come first, in the order of their scripts. The page says once that all fixes are only in the model. */
-function groupDefects(): string {
+function groupBugs(): string {
   const rank = ({ id }: Bug): number => [...Object.keys(groupScripts), id].indexOf(id)
   const bugs = readOpenBugs(join(packageRoot, "spec/bugs")).filter(({ model }) => model === "consumer-groups")
   const sections = bugs

@@ -4,7 +4,7 @@ import { stringify } from "yaml"
 import { packageRoot } from "../src/support/package-root.ts"
 import { listCurrentBugs, planReproduction } from "./obstacles.ts"
 
-/** `npm run generate -- obstacles` writes into the entries of current defects why they cannot be staged. It keeps what real servers did. */
+/** `npm run generate -- obstacles` writes into the entries of current bugs why they cannot be staged. It keeps what real servers did. */
 for (const bug of listCurrentBugs().filter(({ real }) => real === undefined || real.is === "cannot be staged")) {
   const staging = planReproduction(bug)
   if ("because" in staging) write(bug.id, staging.because)

@@ -86,13 +86,13 @@ function linesOf(
 }
 
 function verdictsOf(numRuns: number, ...set: readonly string[]) {
-  const { system, config, knownDefects } = readScenario(findScenario("consumer-groups").path, systems, {
+  const { system, config, knownBugs } = readScenario(findScenario("consumer-groups").path, systems, {
     overrides: ["budgets.records=8", ...set].map(parseOverride),
   })
   const corrected = applyOverrides(
     system,
     config,
-    knownDefects.flatMap(({ correction }) => correction),
+    knownBugs.flatMap(({ correction }) => correction),
   ) as GroupsConfig
   const model = consumerGroups(corrected)
   return fc.sample(modelRun(model, [], { depth: 250, strategy: "events" }), { seed: 1, numRuns }).map(({ steps }) => {

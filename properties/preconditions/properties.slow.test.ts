@@ -21,7 +21,7 @@ test("the scenario of a bug checks its property, unless no release of ZooKeeper 
 })
 
 test.each(Object.entries(smallConfigs))(
-  "only known defects break a property of %s whose need is met",
+  "only known bugs break a property of %s whose need is met",
   (model, configs) => {
     const unexplained = fc.sample(configs, { seed: 7, numRuns: 30, unbiased: true }).flatMap((config) => {
       const scenario = scenarioWith(model, config)

@@ -41,10 +41,10 @@ const published = (bounds: string): readonly string[] => {
   return ["check", "spec/scenarios/published/kip-320.yaml", ...set({ replicas, logSize, maxRecords, maxLeaderEpoch })]
 }
 
-/** Runs of one cluster without its known defects, so that the check makes them all in one go. */
+/** Runs of one cluster without its known bugs, so that the check makes them all in one go. */
 function usual(name: string): readonly string[] {
-  const { knownDefects } = readScenario(scenarioFile(name).path, systems)
-  return [name, "--strategy", "swarm", ...collectFixes(knownDefects).flatMap(({ text }) => ["--set", text])]
+  const { knownBugs } = readScenario(scenarioFile(name).path, systems)
+  return [name, "--strategy", "swarm", ...collectFixes(knownBugs).flatMap(({ text }) => ["--set", text])]
 }
 
 const oneThread = ["--workers", "1"]

@@ -12,7 +12,7 @@ compileForRuns()
 const plan = createPlan(readScenario(findScenario("kraft").path, systems), {})
 const context = newSearchContext(plan)
 const { build, schedule } = context
-const fixed = plan.knownDefects.map(({ id }) => id)
+const fixed = plan.knownBugs.map(({ id }) => id)
 let distinct = 0
 let seconds = 0
 for (let job = 0; job < schedule.length; job += 1)

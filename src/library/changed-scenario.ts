@@ -56,6 +56,7 @@ const misplacedKeys = [
   "runs",
   "seed",
   "depth",
+  "knownDefects",
 ]
 
 function checkKeys(caller: string, scenario: Scenario): void {
@@ -65,11 +66,13 @@ function checkKeys(caller: string, scenario: Scenario): void {
       `${caller}: expected a scenario. Build one with defineScenario or readScenario, or pass a setup such as { model: "kraft" }`,
     )
   for (const key of Object.keys(scenario)) {
-    const field = findIntendedName(key, ["model", "properties", "config", "knownDefects", "allowedLosses"])
+    const field = findIntendedName(key, ["model", "properties", "config", "knownBugs", "allowedLosses"])
     if (field !== undefined && field !== key && key !== "allProperties")
       throw new QuorateError("USAGE", `${caller}: a scenario has no field ${key}; did you mean ${field}?`)
   }
-  const misplaced = misplacedKeys.find((key) => key in scenario)
+  // A definition names its known bugs, and a finished scenario has their entries.
+  const namesBugs = [scenario.knownBugs].flat().some((bug: unknown) => typeof bug === "string")
+  const misplaced = namesBugs ? "knownBugs" : misplacedKeys.find((key) => key in scenario)
   if (misplaced !== undefined)
     throw new QuorateError(
       "USAGE",
@@ -111,7 +114,7 @@ function withProperties(caller: string, scenario: Scenario, ofOptions: readonly 
   const isAsRead = sameData(namesOf(selected), namesOf(asRead.properties))
   const names = isAsRead
     ? scenario.propertyNames
-    : listEntries(selected, listGuaranteedProperties(scenario.knownDefects, base, config))
+    : listEntries(selected, listGuaranteedProperties(scenario.knownBugs, base, config))
   const kept = startsFromAll(names) ? selected : propertiesNamed(builtIn, names ?? [])
   const properties = [...kept.filter((one) => !isShadowed(one)), ...own]
   return {
@@ -134,11 +137,11 @@ const namesOf = (properties: readonly Property<object>[]): string[] => propertie
 
 /** A model that no system builds has only one configuration. So it is searched as it is, without generated clusters. */
 function withModel(caller: string, scenario: Scenario): Scenario {
-  const { model, system, config, run, variations, knownDefects, asRead } = scenario
+  const { model, system, config, run, variations, knownBugs, asRead } = scenario
   const origin = originOf(model)
   const isOfSystem = origin?.system.model === system.model && sameData(origin.config, config)
   if (model === asRead?.model || isOfSystem) return scenario
-  if (variations.length > 0 || knownDefects.length > 0 || run.strategy === "mixed")
+  if (variations.length > 0 || knownBugs.length > 0 || run.strategy === "mixed")
     throw new QuorateError(
       "USAGE",
       `${caller} cannot use a replaced model, because this scenario builds a model for each cluster and each known bug. Replace a rule with defineScenario({ rules }), or check your model with assertModel(model, scenario.properties)`,

@@ -252,7 +252,7 @@ function singleClusterReport({ report, scenario, properties, changed = [], met =
     changedRules: [],
     directedRuns: 0,
     sweep: null,
-    knownDefects: met,
+    knownBugs: met,
     ...(violation && { counterexample: { config, model, properties, violation, settings: changed } }),
   } as SearchReport
 }

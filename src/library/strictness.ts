@@ -30,7 +30,7 @@ export function isStrictAbout(strict: Strictness, { property, cause }: Pick<Find
 
 /** A scenario that fails on the known bugs and losses of a list, even if it accepts them. */
 export function withStrictness(scenario: Scenario, strict: readonly string[]): Scenario {
-  const { system, config, accepted = {}, allowedLosses, knownDefects, failOn = [] } = scenario
+  const { system, config, accepted = {}, allowedLosses, knownBugs, failOn = [] } = scenario
   const ofNotices = system.harms?.listCausesByDesign(config) ?? {}
   const names = strict.flatMap((name) => {
     if (name === "known-bugs") return listKnownBugs(scenario).map(({ id }) => id)
@@ -44,7 +44,7 @@ export function withStrictness(scenario: Scenario, strict: readonly string[]): S
     failOn: [...failOn, ...names],
     accepted: { losses: accepted.losses?.filter(isKept), bugs: accepted.bugs?.filter(isKept) },
     allowedLosses: Object.fromEntries(Object.entries(allowedLosses).filter(([key]) => isKept(key))),
-    knownDefects: knownDefects.filter(({ id }) => isKept(id)),
+    knownBugs: knownBugs.filter(({ id }) => isKept(id)),
   }
 }
 

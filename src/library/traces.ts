@@ -44,8 +44,8 @@ export function traceOf<S extends object>(
     )
   if (!isReport) return createTrace({ by: "random" }, findReplayableOrigin(scenario, violation), violation)
   // `search` finds violations in clusters of its own.
-  const { counterexample, knownDefects = [] } = report as Partial<SearchReport>
-  const found = [counterexample, ...knownDefects].find((one) => one?.violation === violation)
+  const { counterexample, knownBugs = [] } = report as Partial<SearchReport>
+  const found = [counterexample, ...knownBugs].find((one) => one?.violation === violation)
   const origin = { ...scenario, ...found } as TraceOrigin<S>
   return traceOfReport(findReplayableOrigin(origin, violation), report, violation)
 }

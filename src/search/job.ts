@@ -81,7 +81,7 @@ export function runJob(context: SearchContext, job: Job, tasks = createTasks(con
     count({ specByProperty: { [violation.property]: spec }, ...(knownBug === undefined && { finding }) })
     if (knownBug === undefined) return undefined
     const isOwn = plan.system.extension?.properties.some(({ name }) => name === violation.property)
-    const bug = plan.knownDefects.find(({ id }) => id === knownBug) as KnownBug
+    const bug = plan.knownBugs.find(({ id }) => id === knownBug) as KnownBug
     const hit = plan.leniency === undefined ? finding : { ...finding, ...judgeHit(context, bug, blamed) }
     const isFirst = !(knownBug in tally.knownBugs)
     count({ knownBugs: { [knownBug]: hit }, ownViolations: isOwn ? { [violation.property]: knownBug } : {} })

@@ -21,8 +21,8 @@ export interface SearchPlanData
     | "config"
     | "propertyNames"
     | "variations"
-    | "knownDefects"
-    | "unexcusedDefects"
+    | "knownBugs"
+    | "failingBugs"
     | "allowedLosses"
     | "tracesMaySet"
     | "leniency"
@@ -73,7 +73,7 @@ const usualRuns = 1_000
 
 /** Resolves the options of a search against its scenario. The rest of the search reads only the plan. */
 export function createPlan(scenario: PlannedScenario, options: PlanOptions = {}): SearchPlan {
-  const { system, config, run = {}, variations = [], knownDefects = [], allowedLosses = {} } = scenario
+  const { system, config, run = {}, variations = [], knownBugs = [], allowedLosses = {} } = scenario
   const { runs = run.runs ?? usualRuns, seed = run.seed ?? 1, depth = run.depth } = options
   const { goal, isEndless = false, isSafetyOnly = false } = options
   checkOptions({ runs, seed, depth })
@@ -82,8 +82,8 @@ export function createPlan(scenario: PlannedScenario, options: PlanOptions = {})
     config,
     variations,
     allowedLosses,
-    knownDefects: goal === undefined ? knownDefects : [],
-    unexcusedDefects: scenario.unexcusedDefects ?? [],
+    knownBugs: goal === undefined ? knownBugs : [],
+    failingBugs: scenario.failingBugs ?? [],
     ...(scenario.leniency && goal === undefined && { leniency: scenario.leniency }),
     chosenRules: scenario.chosen?.rules ?? [],
     writtenValues: scenario.chosen?.values ?? [],
@@ -102,18 +102,18 @@ export function createPlan(scenario: PlannedScenario, options: PlanOptions = {})
   }
 }
 
-export const listKnownBugs = ({ knownDefects }: SearchPlan): readonly string[] => knownDefects.map(({ id }) => id)
+export const listKnownBugs = ({ knownBugs }: SearchPlan): readonly string[] => knownBugs.map(({ id }) => id)
 
 export const isSafety = ({ kind }: Property<object>): boolean => kind === "always" || kind === "alwaysNext"
 
 /** The properties that are checked in a cluster. */
 export function selectPlanProperties(plan: SearchPlan, config: unknown): readonly Property<object>[] {
-  const { system, propertyNames, knownDefects, unexcusedDefects = [], goal } = plan
+  const { system, propertyNames, knownBugs, failingBugs = [], goal } = plan
   if (goal !== undefined)
     return propertiesByName(system, config).flatMap((one) =>
       one.kind === "sometimes" && one.name === goal ? [goalToProperty(one)] : [],
     )
-  const bugs = [...knownDefects, ...unexcusedDefects]
+  const bugs = [...knownBugs, ...failingBugs]
   const chosen = selectByNames(system, config, bugs, propertyNames && withNotices(propertyNames, system, config))
   const withLosses = withLossProperties(plan, config, chosen, listExceptions(propertyNames))
   const selected = withDemandedSituations(system, withLosses, propertyNames ?? [])

@@ -33,7 +33,7 @@ export interface Counterexample extends Pick<BuiltCluster, "config" | "model" | 
 }
 
 /** A known bug that a check hit, with its counterexample. */
-export interface MetDefect extends Counterexample {
+export interface KnownBugHit extends Counterexample {
   readonly id: string
   readonly says: string
 }
@@ -82,7 +82,7 @@ export interface SearchReport extends RandomReport {
   readonly shortSearch?: Pick<BoundedSearchResult, "states" | "steps" | "isComplete"> | null
   /** Null where the search was too short for them, or the system has none. */
   readonly storedTraces?: StoredTraceReport | null
-  readonly knownDefects: readonly MetDefect[]
+  readonly knownBugs: readonly KnownBugHit[]
   /** The rules that differ from the release's, and how often each made a difference. */
   readonly changedRules: readonly ChangedRuleReport[]
   /** Those among them that made a difference in too few runs for a pass. Absent if there are none, and after a violation. */
@@ -99,7 +99,7 @@ export function buildCounterexample({ plan, build }: SearchContext, found: Searc
   const { spec, violation } = found
   const { config, model, properties } = requireCluster(build, spec)
   // Keeps only the last setting for each path, and only if the result differs from the scenario.
-  const settings = [...listClusterSettings(plan, spec), ...listFixSettings(plan.knownDefects, spec.fixedBugs)]
+  const settings = [...listClusterSettings(plan, spec), ...listFixSettings(plan.knownBugs, spec.fixedBugs)]
     .filter(({ path }, at, all) => all.slice(at + 1).every((later) => !sameData(later.path, path)))
     .filter(({ path }) => !sameData(partAt(config, path), partAt(plan.config, path)))
     .map(({ text }) => text)
@@ -107,7 +107,7 @@ export function buildCounterexample({ plan, build }: SearchContext, found: Searc
 }
 
 /** A known bug with a trace that has no budget and no fix that it does not need. */
-export function reportKnownBugHit(context: SearchContext, { id, says }: KnownBug, found: SearchFinding): MetDefect {
+export function reportKnownBugHit(context: SearchContext, { id, says }: KnownBug, found: SearchFinding): KnownBugHit {
   return { id, says, ...buildCounterexample(context, dropFixes(context, trimBudgets(context, found))) }
 }
 
@@ -156,7 +156,7 @@ export function reportSearch(context: SearchContext, ending: SearchEnding): Sear
     ...(rareRules.length > 0 && { rareRules, verdict: "undecided" }),
     directedRuns: tally.directedRuns,
     storedTraces: reportStoredTraces(context.traces.names(), tally),
-    knownDefects: plan.knownDefects.flatMap((bug) => {
+    knownBugs: plan.knownBugs.flatMap((bug) => {
       const found = tally.knownBugs[bug.id]
       return found === undefined || found.kind === "mixed" ? [] : reportKnownBugHit(context, bug, found)
     }),

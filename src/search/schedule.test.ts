@@ -16,7 +16,7 @@ const unguided = {
   variations: [],
   chosenRules: [],
   isEndless: false,
-  knownDefects: [{ id: "often" }, { id: "seldom" }],
+  knownBugs: [{ id: "often" }, { id: "seldom" }],
 } as unknown as SearchPlan
 const plans = { unguided, guided: { ...unguided, chosenRules: [{ id: "rule", value: "new", usual: "old" }] } }
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest"
 import { storeRoot, storeScenario } from "../../test/helpers/toys/toy-store.ts"
 import { always, type Progress, replay, sometimes, type Violation } from "../engine/index.ts"
 import { assertScenario, search } from "../library/search.ts"
-import type { MetDefect } from "./report.ts"
+import type { KnownBugHit } from "./report.ts"
 
 const root = storeRoot()
 const scenario = (keys = {}, ...set: string[]) => storeScenario(root, keys, ...set)
@@ -11,23 +11,21 @@ const vary = { size: [{ nodes: 3 }, { nodes: 4 }, { nodes: 2 }] }
 
 describe("known bugs", () => {
   test("one that is met is listed with a trace that breaks the rules of the release, and the search continues", () => {
-    const { verdict, runs, knownDefects } = search(scenario())
+    const { verdict, runs, knownBugs } = search(scenario())
     expect({ verdict, runs }).toEqual({ verdict: "passed", runs: 120 })
-    expect(knownDefects).toMatchObject([
-      { id: "forgotten-epoch", settings: [], violation: { property: "epochs-stay" } },
-    ])
-    const { model, violation } = knownDefects[0] as MetDefect
+    expect(knownBugs).toMatchObject([{ id: "forgotten-epoch", settings: [], violation: { property: "epochs-stay" } }])
+    const { model, violation } = knownBugs[0] as KnownBugHit
     expect(actionsOf(violation)).toEqual(["Elect", "Crash", "Restart"])
     expect(replay(model, violation.steps).kind).not.toBe("refused")
   })
 
   test("one that no release fixes fails only a scenario that asks for it", () => {
-    expect(search(scenario({ knownDefects: [] })).verdict).toBe("passed")
-    expect(search(scenario({ knownDefects: [], failOn: ["forgotten-epoch"] })).violation?.property).toBe("epochs-stay")
+    expect(search(scenario({ knownBugs: [] })).verdict).toBe("passed")
+    expect(search(scenario({ knownBugs: [], failOn: ["forgotten-epoch"] })).violation?.property).toBe("epochs-stay")
   })
 
   test("`all` lists it", () => {
-    expect(scenario({ knownDefects: "all" }).knownDefects.map(({ id }) => id)).toEqual(["forgotten-epoch"])
+    expect(scenario({ knownBugs: "all" }).knownBugs.map(({ id }) => id)).toEqual(["forgotten-epoch"])
   })
 
   test.each([
@@ -42,8 +40,8 @@ describe("known bugs", () => {
 
   test("one that only stalls exempts no property about steps", () => {
     const given = scenario()
-    const knownDefects = given.knownDefects.map((one) => ({ ...one, onlyStalls: true as const }))
-    expect(search({ ...given, knownDefects }).violation?.property).toBe("epochs-stay")
+    const knownBugs = given.knownBugs.map((one) => ({ ...one, onlyStalls: true as const }))
+    expect(search({ ...given, knownBugs }).violation?.property).toBe("epochs-stay")
   })
 
   test("a fix does not hide a third value of its rule", () => {

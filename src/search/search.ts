@@ -140,7 +140,7 @@ export function newRound({ plan, schedule }: SearchContext, first: number): Roun
     needsJobsBelow(number: number): number {
       const position = number - first
       if (isGuided(plan)) return number - Math.min(position, feedbackLag)
-      return first + (plan.knownDefects.length === 0 ? 0 : Math.min(teachingJobs, Math.floor(position / 2)))
+      return first + (plan.knownBugs.length === 0 ? 0 : Math.min(teachingJobs, Math.floor(position / 2)))
     },
     learn({ tally, coverage = [] }: JobResult): void {
       learned = addTallies(learned, tally)

@@ -292,7 +292,7 @@ function replayTraces({ plan, traces, schedule }: SearchContext, { number }: Job
   const names = traces.names()
   return names.flatMap((trace, index) => {
     const due = Math.floor((index * jobs) / names.length)
-    const bug = plan.knownDefects.find((one) => trace === `bugs/${one.id}` && failsSearch(plan, causeOfBug(one)))
+    const bug = plan.knownBugs.find((one) => trace === `bugs/${one.id}` && failsSearch(plan, causeOfBug(one)))
     const dueUnfixed = bug && (bug.property.includes("acknowledged-") ? 0 : due)
     return [...(due === number ? [{ trace }] : []), ...(dueUnfixed === number ? [{ trace, isUnfixed: true }] : [])]
   })

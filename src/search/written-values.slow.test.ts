@@ -23,7 +23,7 @@ const definitionOf = (kafka: object, alternative: object, more: object = {}) => 
     budgets: { records: 3, brokerCrashes: 3 },
   },
   vary: { size: [{ ...alternative }] },
-  knownDefects: "all" as const,
+  knownBugs: "all" as const,
   ...more,
 })
 

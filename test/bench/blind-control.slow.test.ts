@@ -49,7 +49,7 @@ test("a violation does not count if it needs only one of the bug's two old rules
 
 test("a violation does not count if the fix only derails its steps", () => {
   const { config } = readStoredTrace("bugs/KAFKA-9478")
-  const plan = { ...plant("KAFKA-9478").plan, config, variations: [], knownDefects: [] }
+  const plan = { ...plant("KAFKA-9478").plan, config, variations: [], knownBugs: [] }
   const finding = findByTrace(plan, "KAFKA-9478")
   // The partitions swap their brokers, so each request must name the other broker.
   const swap = [parseOverride("kafka.topics.orders.startIndex=0")]

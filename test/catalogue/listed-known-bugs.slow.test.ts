@@ -31,8 +31,8 @@ const bugs = readOpenBugs(join(packageRoot, "spec/bugs"))
 
 test.each(Object.entries(unreachable))("%s lists each current bug whose rule it has", (name, reasons) => {
   const overrides = ["default", "kraft"].includes(name) ? [parseOverride("transactions={}")] : []
-  const { system, config, knownDefects } = readScenario(scenarioFile(name).path, systems, { overrides })
+  const { system, config, knownBugs } = readScenario(scenarioFile(name).path, systems, { overrides })
   const present = bugs.filter((bug) => findFix(bug, system, config).length > 0).map(({ id }) => id)
-  const unlisted = present.filter((id) => !knownDefects.some((known) => known.id === id))
+  const unlisted = present.filter((id) => !knownBugs.some((known) => known.id === id))
   expect(unlisted.toSorted()).toEqual(Object.keys(reasons).toSorted())
 })

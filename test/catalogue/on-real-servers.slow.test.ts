@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
 import { listCurrentBugs, planReproduction } from "../../scripts/obstacles.ts"
 
-const defects = listCurrentBugs()
+const bugs = listCurrentBugs()
 
-const answeredByReplay = defects.filter(({ real }) => !(real?.is === "reproduced" && real.by.startsWith("npm")))
+const answeredByReplay = bugs.filter(({ real }) => !(real?.is === "reproduced" && real.by.startsWith("npm")))
 
 test.each(answeredByReplay)("$id says what replay --real decides without servers", (bug) => {
   const { real } = bug

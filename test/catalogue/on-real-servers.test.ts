@@ -10,12 +10,12 @@ import { toCatalogueBug } from "../../src/formats/spec/release-bugs.ts"
 import { readTrace } from "../../src/formats/trace/read.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 
-const defects = listCurrentBugs()
+const bugs = listCurrentBugs()
 
-test("every defect of a current release says what real servers did with it", () => {
-  expect(defects.length).toBeGreaterThan(30)
+test("every bug of a current release says what real servers did with it", () => {
+  expect(bugs.length).toBeGreaterThan(30)
   expect(
-    defects.filter(({ real }) => real === undefined).map(({ id }) => id),
+    bugs.filter(({ real }) => real === undefined).map(({ id }) => id),
     "npm run generate -- obstacles",
   ).toEqual([])
 })
@@ -26,16 +26,16 @@ test("every current bug has a kind of evidence, unless it is out of scope and kn
 })
 
 test("only the bugs whose traces evidence.real.test.ts runs say what the classes did, and all of those do", () => {
-  const wrong = defects.filter(({ model, classes }) => comparedModels.includes(model) !== (classes !== undefined))
+  const wrong = bugs.filter(({ model, classes }) => comparedModels.includes(model) !== (classes !== undefined))
   expect(wrong.map(({ id }) => id)).toEqual([])
 })
 
 /** The commands of bugs that have a number for their id. */
 const scriptNames: Record<string, string> = { "KAFKA-17754": "late-commit", "KAFKA-20734": "offline-partition" }
 
-test("a defect that was reproduced names its own command", () => {
+test("a bug that was reproduced names its own command", () => {
   const findings = readFileSync(join(packageRoot, "conformance/findings/main.ts"), "utf8")
-  for (const { id, real } of defects) {
+  for (const { id, real } of bugs) {
     const script = scriptNames[id] ?? id
     const commands = [`quorate replay ${id} --real`]
     if (id in groupScripts || findings.includes(`"${script}":`)) commands.push(`npm run finding -- ${script}`)
@@ -52,7 +52,7 @@ test("a bug that is out of scope names a command of the page that it cites", () 
 })
 
 test("the trace of a current bug has no fix that no release has", () => {
-  const unreleased = defects.flatMap(({ id }) => {
+  const unreleased = bugs.flatMap(({ id }) => {
     const { system, config } = readTrace(storedTraceFile(`bugs/${id}`), systems)
     return ruleChoicesLabelled(system, config, ["unreleased"]).map((rule) => `${id}: ${rule.id}`)
   })

@@ -143,9 +143,9 @@ test.each(["module", "profile"])("the trace %s has the cluster and the violation
 })
 
 test("the scenario opens with its exemptions", () => {
-  const { allowedLosses, knownDefects } = readScenario(released("scenario.yaml"), systems)
+  const { allowedLosses, knownBugs } = readScenario(released("scenario.yaml"), systems)
   expect(allowedLosses).toEqual({ uncleanElections: ["affected"] })
-  expect(knownDefects).not.toEqual([])
+  expect(knownBugs).not.toEqual([])
 })
 
 test("the incident that was written by hand loses its record", () => {

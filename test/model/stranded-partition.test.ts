@@ -6,8 +6,8 @@ import { readScenario } from "../../src/formats/spec/scenario.ts"
 
 test("stranded-partition is an expected failure in Kafka 4.0, and its fix keeps the older downgrade rule", () => {
   const overrides = parseOverrides({ "kafka.profile": "kafka-4.0" })
-  const { knownDefects } = readScenario(scenarioFile("consumer-groups").path, systems, { overrides })
-  expect(knownDefects.find(({ id }) => id === "stranded-partition")?.correction).toMatchObject([
+  const { knownBugs } = readScenario(scenarioFile("consumer-groups").path, systems, { overrides })
+  expect(knownBugs.find(({ id }) => id === "stranded-partition")?.correction).toMatchObject([
     { path: ["group", "currentTargetAtDowngrade"] },
   ])
 })

@@ -49,7 +49,7 @@ test.each([
   expect(replay(name, release)).toMatchObject({ outcome: "not-reproduced", refused: null })
 })
 
-test("a known defect explains a partition that is left out although no other one of its topic is assigned", () => {
+test("a known bug explains a partition that is left out although no other one of its topic is assigned", () => {
   expect(replay("revoked-topic", "4.0.2")).toMatchObject({ knownBugs: [{ name: "unwatched-partition" }] })
 })
 

@@ -41,18 +41,18 @@ test("a known bug does not excuse a violation that also needs the user's rule", 
   const discard = ({ lostEpoch }: { lostEpoch: boolean }) => lostEpoch
   expect(searchWith({ discard }, { properties: ["values-stay"] })).toMatchObject({
     verdict: "violated",
-    knownDefects: [],
+    knownBugs: [],
   })
 })
 
 test("a known bug stays excused if the user's rule only moves it to another node", () => {
-  expect(searchWith({ elect: () => 2 })).toMatchObject({ verdict: "passed", knownDefects: [{ id: "forgotten-epoch" }] })
+  expect(searchWith({ elect: () => 2 })).toMatchObject({ verdict: "passed", knownBugs: [{ id: "forgotten-epoch" }] })
 })
 
 test("the same holds for a property that a test adds", () => {
   const properties = store.properties({}).flatMap((one) => (one.name === "epochs-stay" ? { ...one, name: "mine" } : []))
   expect(searchWith({ elect: () => 2 }, { properties: ["values-stay"] }, { properties })).toMatchObject({
     verdict: "passed",
-    knownDefects: [{ id: "forgotten-epoch" }],
+    knownBugs: [{ id: "forgotten-epoch" }],
   })
 })

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from "vitest"
 import { startJavaConsumers } from "./java-consumers.ts"
 import { groupScripts } from "./scripts.ts"
 
-test("real Kafka shows each defect of groups, and no control run does", async () => {
+test("real Kafka shows each bug of groups, and no control run does", async () => {
   const consumers = await startJavaConsumers({ release: "kafka-4.4.0" })
   onTestFinished(consumers.close)
   const runs = Object.entries(groupScripts).map(async ([name, script], at) => {

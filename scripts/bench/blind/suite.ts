@@ -85,7 +85,7 @@ function examineFailure(
   const failure = judge.failureOf(link)
   if (failure === undefined) return { property: "unconfirmed" }
   const { plan } = guaranteesOf(link.prepared).context
-  const knownDefects = plan.knownDefects.filter(({ id }) => id !== bug.id)
+  const knownBugs = plan.knownBugs.filter(({ id }) => id !== bug.id)
   const fixes = listFixes(bug, plan.system, plan.config)
   const { finding } = failure
   const name = finding.property
@@ -101,6 +101,6 @@ function examineFailure(
     violation !== undefined &&
     fixes.every(isRemovedBy) &&
     (name === clusterSettles.name ||
-      needsBug({ ...plan, knownDefects, unexcusedDefects: plan.knownDefects }, fixes, { spec, violation }))
+      needsBug({ ...plan, knownBugs, failingBugs: plan.knownBugs }, fixes, { spec, violation }))
   return { property: name, ...(isOfBug && { events: shrunk.events }) }
 }

@@ -23,13 +23,13 @@ import { packageRoot } from "../../../src/support/package-root.ts"
 export interface TrialResult {
   /** The same for trials that visited the same states. */
   readonly digest: string
-  /** The known defects that it met. */
+  /** The known bugs that it met. */
   readonly met: readonly string[]
   /** The violated property, and a function that says whether the same steps break it with the rules as they are then. */
   readonly broken?: { readonly property: string; isBrokenAgain(): boolean } | undefined
 }
 
-/** A search as a list of trials. Each builds its own models, so it depends on others only through the defects that they met. */
+/** A search as a list of trials. Each builds its own models, so it depends on others only through the bugs that they met. */
 export interface Trials {
   readonly length: number
   fixedIn(number: number, metIn: ReadonlyMap<string, number>): readonly string[]
@@ -83,7 +83,7 @@ export function trialsOfTraces(): Trials {
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((file) => file.endsWith(".yaml") && !file.includes("published"))
     .sort()
-  const defects = readOpenBugs(join(packageRoot, "spec/bugs"))
+  const bugs = readOpenBugs(join(packageRoot, "spec/bugs"))
   const traces: Trace[] = []
 
   function withRightRules({ system, config }: Trace): unknown {
@@ -95,7 +95,7 @@ export function trialsOfTraces(): Trials {
     return applyOverrides(
       system,
       released,
-      defects.flatMap((bug) => findFix(bug, system, released)),
+      bugs.flatMap((bug) => findFix(bug, system, released)),
     )
   }
 

@@ -30,7 +30,7 @@ function trialsOf(search: MutantSearch): Trials {
   return traces
 }
 
-function noteDefects(metIn: Map<string, number>, { met }: Pick<TrialResult, "met">, number: number): void {
+function noteBugs(metIn: Map<string, number>, { met }: Pick<TrialResult, "met">, number: number): void {
   for (const id of met) if (!metIn.has(id)) metIn.set(id, number)
 }
 
@@ -41,7 +41,7 @@ function control(search: MutantSearch): readonly MutantControl[] {
     switches.turnOn(null)
     const corrected = trials.fixedIn(number, metIn)
     const tried = trials.run(number, corrected)
-    noteDefects(metIn, tried, number)
+    noteBugs(metIn, tried, number)
     return {
       ...tried,
       corrected,
@@ -74,7 +74,7 @@ function attempt(
       switches.turnOn(null)
       if (tried?.broken?.isBrokenAgain() === false)
         return { effect: "found", detail: `${tried.broken.property}, trial ${number}` }
-      noteDefects(metIn, tried ?? known, number)
+      noteBugs(metIn, tried ?? known, number)
       isChanged ||= tried !== undefined && tried.digest !== known.digest
     }
   } catch (error) {

@@ -25,7 +25,7 @@ describe("bugs", () => {
     expect(JSON.parse(run(corpus, "LAMP-9", "--json").out)).toMatchObject({ bugs: [], outOfScope: [{ id: "LAMP-9" }] })
   })
 
-  test("shows the name of an unreported defect, accepts its number, and has both in JSON", () => {
+  test("shows the name of an unreported bug, accepts its number, and has both in JSON", () => {
     const root = rootWith({ "dark-lamp": entry("dark-lamp", "number: CANDIDATE-7\n") })
     fileIn(root, "spec/bugs/recorded.json", JSON.stringify([{ ...figures, id: "dark-lamp" }]))
     for (const args of [[], ["Dark-Lamp"], ["candidate-7"], ["--matrix", "CANDIDATE-7"]]) {

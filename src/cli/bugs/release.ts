@@ -28,8 +28,8 @@ function describeEvidence({ product, version, mode = modesIn(version).at(-1) }: 
   return findEvidence(`${product}-${version}`, system).backing
 }
 
-const rowsToJson = (defects: readonly CatalogueBug[], release: ProductRelease) =>
-  defects.map((bug) => ({ ...knownBugToJson(bug), fixedIn: findFixRelease(bug, release) ?? null }))
+const rowsToJson = (bugs: readonly CatalogueBug[], release: ProductRelease) =>
+  bugs.map((bug) => ({ ...knownBugToJson(bug), fixedIn: findFixRelease(bug, release) ?? null }))
 
 function formatFooter(release: ProductRelease, showsAll: boolean, io: Io): readonly string[] {
   const hasModes = release.product === "kafka" && release.mode === undefined && modesIn(release.version).length > 1
@@ -52,17 +52,17 @@ export function reportRelease(
   showsAll: boolean,
   io: Io,
 ): BugsReport {
-  const defects = listBugsInRelease(all, release)
+  const bugs = listBugsInRelease(all, release)
   const end = formatFooter(release, showsAll, io)
   return {
     lines: [
       createStyles(io).strong(
-        `${releaseName(release)} has ${formatCount(defects.length, "known bug")}, most severe first`,
+        `${releaseName(release)} has ${formatCount(bugs.length, "known bug")}, most severe first`,
       ),
-      ...formatBugTable(defects, release, showsAll ? Number.POSITIVE_INFINITY : screenLines - 1 - end.length, io),
+      ...formatBugTable(bugs, release, showsAll ? Number.POSITIVE_INFINITY : screenLines - 1 - end.length, io),
       ...end,
     ],
-    json: { release, backing: describeEvidence(release), defects: rowsToJson(defects, release) },
+    json: { release, backing: describeEvidence(release), defects: rowsToJson(bugs, release) },
   }
 }
 

@@ -61,7 +61,7 @@ const invariant = (name: string, body: string): string =>
 test("a known bug is no expected failure in a cluster in which the original rules do not fail", async () => {
   const scenario = {
     ...controllers(3, { topicsCreated: 1, controllerCrashes: 1, controllerTailLosses: 1 }),
-    knownDefects: "all",
+    knownBugs: "all",
   }
   const alone = rules(
     `kraftCommitQuorum: ({ acks, leader }) => acks.includes(leader), kraftElectionQuorum: ({ votes }) => votes.length === 3`,
@@ -167,7 +167,7 @@ describe("a user's property that a known bug violates", () => {
   const scenario = twoBrokers(2, { reassignments: 1 }, { kafka })
 
   test.each([[[]], [["--engine=random", "--runs=48"]]])("is named below the verdict, with %j", async (options) => {
-    const { out } = await check({ ...scenario, knownDefects: "all" }, onlyReplicas, ...options)
+    const { out } = await check({ ...scenario, knownBugs: "all" }, onlyReplicas, ...options)
     expect(out.split("\n")[1]).toContain(
       "Your property elr-members-are-replicas is violated by the known bug removed-replica",
     )

@@ -39,10 +39,9 @@ export function formatProperties(reports: readonly PropertyReport[], checked: Ch
   const paint = createStyles(io)
   return reports.flatMap((report) => {
     const says = checked.properties.find(({ name }) => name === report.name)?.says ?? ""
-    const defects = checked.met?.filter(({ violation }) => violation.property === report.name).map(({ id }) => id) ?? []
-    const except = defects.length === 0 ? "" : ` (violated by ${defects.join(", ")})`
-    const mark =
-      defects.length > 0 && isPassingVerdict(report.verdict) ? paint.bad("!") : markOf(report, checked, paint)
+    const bugs = checked.met?.filter(({ violation }) => violation.property === report.name).map(({ id }) => id) ?? []
+    const except = bugs.length === 0 ? "" : ` (violated by ${bugs.join(", ")})`
+    const mark = bugs.length > 0 && isPassingVerdict(report.verdict) ? paint.bad("!") : markOf(report, checked, paint)
     const [first = "", ...rest] = wrapText(
       `${report.name}: ${says}${describeResult(report)}${except}`,
       io.width - 2,

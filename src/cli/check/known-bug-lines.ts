@@ -33,7 +33,7 @@ export function formatKnownBugs(
   io: Io,
 ): readonly string[] {
   const { scenario, met, verdict, tolerated } = checked
-  if (met === undefined || scenario.knownDefects.length === 0) return []
+  if (met === undefined || scenario.knownBugs.length === 0) return []
   const { strong, bad } = createStyles(io)
   const ids = met.map(({ id }) => id)
   if (verdict === "violated" && files.length === 0) {
@@ -47,7 +47,7 @@ export function formatKnownBugs(
     return `  ${bad("!")} ${id.padEnd(width)}  violates ${property} in ${formatCount(length, "step")}${trace}`
   })
   const more = files.length === 0 ? ` (${io.program} bugs ID explains one)` : ""
-  const notHit = scenario.knownDefects.filter(({ id }) => !ids.includes(id)).map(({ id }) => id)
+  const notHit = scenario.knownBugs.filter(({ id }) => !ids.includes(id)).map(({ id }) => id)
   const title = `Known bugs, hit and then fixed in the model${more}`
   const isBrief = rows.length === 0 || (detail === "names" && files.length === 0)
   return [

@@ -67,8 +67,8 @@ test("a loss that the configuration causes comes before that bug", () => {
 })
 
 test.each([[[]], [["--engine", "exhaustive"]]])("`release` accepts the bug, and `all` does not: %j", (words) => {
-  expect(reportOf({ knownDefects: "release" }, ...words).tolerated).toMatchObject([{ because: "accepted" }])
-  expect(check({ knownDefects: "all" }, ...words).code).toBe(1)
+  expect(reportOf({ knownBugs: "release" }, ...words).tolerated).toMatchObject([{ because: "accepted" }])
+  expect(check({ knownBugs: "all" }, ...words).code).toBe(1)
 })
 
 test("an old rule that the release does not have is no known bug of it", () => {

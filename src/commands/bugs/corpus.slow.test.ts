@@ -32,7 +32,7 @@ describe.each(bugs)("$id", (bug) => {
     if (selectComparableBugs([bug], profiles).compared.length > 0) expect(parseAffected(bug)).toBeDefined()
   })
 
-  test("is brought back by what some version did that has it, where there is one; an unreported defect is in no profile", () => {
+  test("is brought back by what some version did that has it, where there is one; an unreported bug is in no profile", () => {
     const releases = parseAffected(bug)
     if (
       bug.number !== undefined ||

@@ -9,7 +9,7 @@ import { blame } from "../../search/known-bugs/blame.ts"
 import { judgeHit } from "../../search/known-bugs/harm.ts"
 import { causeOfBug, failsSearch } from "../../search/leniency.ts"
 import { createPlan } from "../../search/plan.ts"
-import { type MetDefect, reportKnownBugHit } from "../../search/report.ts"
+import { type KnownBugHit, reportKnownBugHit } from "../../search/report.ts"
 import { selectProperties } from "./chosen-properties.ts"
 import { type CheckOptions, isNone } from "./options.ts"
 import { type CheckContext, type EngineResult, violationsOf } from "./outcome.ts"
@@ -23,19 +23,19 @@ const idsOf = (bugs: readonly { readonly id: string }[]): readonly string[] => b
 
 /** Runs one engine. Each time it hits a known bug that it tolerates, it fixes that one and begins again. */
 export function runBeyondKnownBugs(scenario: Scenario, context: CheckContext): EngineResult {
-  const { system, config, knownDefects, leniency } = scenario
+  const { system, config, knownBugs, leniency } = scenario
   const { request, settings, shards, watch, host } = context
-  if (knownDefects.length === 0 || request.goal !== undefined || isNone(request.properties))
+  if (knownBugs.length === 0 || request.goal !== undefined || isNone(request.properties))
     return runEngine(scenario, context)
   const checked = selectProperties(scenario, request.properties)
   const named = checked.filter(({ isConditional }) => !isConditional).map(({ name }) => name)
   const search = newSearchContext(createPlan(scenario, { propertyNames: ["all", ...named] }), watch.shouldStop)
-  const fixable = idsOf(knownDefects.filter((bug) => failsSearch(scenario, causeOfBug(bug))))
-  const met = new Map<string, MetDefect>()
+  const fixable = idsOf(knownBugs.filter((bug) => failsSearch(scenario, causeOfBug(bug))))
+  const met = new Map<string, KnownBugHit>()
   let hasFixableHit = false
 
   function runWith(fixedBugs: readonly string[], own: CheckContext, options = {}): EngineResult {
-    const fixes = listFixSettings(knownDefects, fixedBugs)
+    const fixes = listFixSettings(knownBugs, fixedBugs)
     const fixed = fixes.length === 0 ? scenario : withConfig(scenario, applyOverrides(system, config, fixes))
     return { ...runEngine(fixed, own, options), changed: fixes.map(({ text }) => text) }
   }
@@ -46,7 +46,7 @@ export function runBeyondKnownBugs(scenario: Scenario, context: CheckContext): E
       .filter(({ property }) => checked.some(({ name }) => name === property))
       .flatMap((violation) => {
         const found = blame(search, { spec: scenarioSpec(fixedBugs), violation })
-        const bug = knownDefects.find(({ id }) => id === found.knownBug)
+        const bug = knownBugs.find(({ id }) => id === found.knownBug)
         if (bug === undefined) return []
         const { kind, ...hit } = judgeHit(search, bug, found)
         if (kind !== "mixed") met.set(bug.id, reportKnownBugHit(search, bug, hit))
@@ -82,7 +82,7 @@ export function runBeyondKnownBugs(scenario: Scenario, context: CheckContext): E
 
   const isShared = shards !== undefined || request.shard !== undefined
   const isPinned = isShared || request.checkpoint !== undefined || request.known !== undefined
-  const fixedAtStart = idsOf(isPinned ? knownDefects : []).filter((id) =>
+  const fixedAtStart = idsOf(isPinned ? knownBugs : []).filter((id) =>
     isShared ? !fixable.includes(id) : (leniency?.accepted.bugs?.includes(id) ?? true),
   )
 

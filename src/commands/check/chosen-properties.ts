@@ -28,8 +28,8 @@ export function selectProperties(
 }
 
 function selectNamed(scenario: Scenario, names: readonly string[] | undefined): readonly Property<object>[] {
-  // `unexcusedDefects` are listed known bugs that still fail the check, for example with `--strict`.
-  const { allProperties, properties, system, config, knownDefects, unexcusedDefects = [] } = scenario
+  // `failingBugs` are listed known bugs that still fail the check, for example with `--strict`.
+  const { allProperties, properties, system, config, knownBugs, failingBugs = [] } = scenario
   if (names === undefined) {
     const possible = system.properties(config).map(({ name }) => name)
     const notices = allProperties.filter((one) => isNotice(one) && possible.includes(one.name))
@@ -41,7 +41,7 @@ function selectNamed(scenario: Scenario, names: readonly string[] | undefined): 
   }
   if (isNone(names)) return []
   const entries = withNotices(resolvePropertyNames(scenario, names), system, config)
-  return selectByNames(system, config, [...knownDefects, ...unexcusedDefects], entries)
+  return selectByNames(system, config, [...knownBugs, ...failingBugs], entries)
 }
 
 /**

@@ -18,16 +18,16 @@ import { canLoseData } from "./with-leniency.ts"
 /** The violations of the report come first, then the other known bugs, and then the losses by design. */
 export function listFindings(outcome: EngineResult, shouldStop: () => boolean): readonly CheckFinding[] {
   const { scenario, report, properties, changed: settings = [], met = [], blamed = {} } = outcome
-  const { config, model, knownDefects } = scenario
+  const { config, model, knownBugs } = scenario
   const causeOfId = (id: string | undefined): Cause | undefined =>
-    knownDefects.filter((bug) => bug.id === id).map(causeOfBug)[0]
+    knownBugs.filter((bug) => bug.id === id).map(causeOfBug)[0]
   const shown = violationsOf(report).map((violation) =>
     toFinding(
       scenario,
       { config, model, properties, violation, settings },
       causeOfId(blamed[violation.property]) ??
         findCauseByDesign(scenario, { config, model, properties }, violation) ??
-        findBug(scenario, scenario.unexcusedDefects ?? [], violation, shouldStop),
+        findBug(scenario, scenario.failingBugs ?? [], violation, shouldStop),
     ),
   )
   const others = met.filter(({ id }) => !Object.values(blamed).includes(id))
@@ -52,10 +52,9 @@ function toFinding(scenario: Scenario, counterexample: Counterexample, cause: Ca
 
 /** The finding for a violation of the scenario's own cluster, which another search has found. */
 export function explainViolation(scenario: Scenario, violation: Violation): CheckFinding {
-  const { config, model, properties, knownDefects, unexcusedDefects = [] } = scenario
+  const { config, model, properties, knownBugs, failingBugs = [] } = scenario
   const cause =
-    findCauseByDesign(scenario, scenario, violation) ??
-    findBug(scenario, [...knownDefects, ...unexcusedDefects], violation)
+    findCauseByDesign(scenario, scenario, violation) ?? findBug(scenario, [...knownBugs, ...failingBugs], violation)
   return toFinding(scenario, { config, model, properties, violation, settings: [] }, cause)
 }
 
@@ -66,7 +65,7 @@ function findBug(
   shouldStop?: () => boolean,
 ): Cause | undefined {
   if (violation.property === "no-deadlock" || suspects.length === 0) return undefined
-  const plan = createPlan({ system, config, knownDefects: suspects }, { propertyNames: [violation.property] })
+  const plan = createPlan({ system, config, knownBugs: suspects }, { propertyNames: [violation.property] })
   const { knownBug } = blame(newSearchContext(plan, shouldStop), { spec: scenarioSpec(), violation })
   return suspects.filter(({ id }) => id === knownBug).map(causeOfBug)[0]
 }

@@ -13,7 +13,7 @@ export function checkOverGuesses(
   request: CheckOptions,
   checkOne: (scenario: Scenario, request: CheckOptions, isFirst: boolean) => CheckResult,
 ): CheckResult {
-  const { guess, system, knownDefects, propertyNames } = scenario
+  const { guess, system, knownBugs, propertyNames } = scenario
   const triesOthers = [request.incident, request.shard].every((one) => one === undefined)
   const configs = triesOthers ? (guess?.listOtherConfigs?.() ?? []) : []
   if (guess === undefined || configs.length === 0) return checkOne(scenario, request, true)
@@ -21,7 +21,7 @@ export function checkOverGuesses(
   const first = checkOne(scenario, shared, true)
   if (first.stopped === "interrupted") return first
   const others = configs.map((config) => {
-    const properties = selectByNames(system, config, knownDefects, propertyNames)
+    const properties = selectByNames(system, config, knownBugs, propertyNames)
     const other = { ...withConfig(scenario, config), properties }
     return checkOne(other, { ...shared, checkpoint: undefined, known: undefined }, false)
   })

@@ -7,7 +7,7 @@ import type { TimingAdvice, TimingFinding, TimingResults } from "../../incidents
 import type { Evidence } from "../../report/decide.ts"
 import type { Report as Decided, ReportedDoubt } from "../../report/report.ts"
 import type { JobResult } from "../../search/job.ts"
-import type { MetDefect, SearchResult, UnusedCheckInput } from "../../search/report.ts"
+import type { KnownBugHit, SearchResult, UnusedCheckInput } from "../../search/report.ts"
 import type { CheckFinding } from "./check-finding.ts"
 import type { CheckHost } from "./host.ts"
 import type { CheckOptions } from "./options.ts"
@@ -39,7 +39,7 @@ export interface EngineResult {
   readonly report: Report
   readonly workers: number
   /** The known bugs that it hit. Absent where it did not look for them. */
-  readonly met?: readonly MetDefect[]
+  readonly met?: readonly KnownBugHit[]
   /** By violated property of the report: the known bug that fails the check. */
   readonly blamed?: Readonly<Record<string, string>> | undefined
   /** Doubts that only this engine knows of. */

@@ -18,7 +18,7 @@ import { decide, findTolerance } from "../../report/decide.ts"
 import type { Finding } from "../../report/report.ts"
 import { selectDemanded } from "../../search/doubts.ts"
 import { deriveChance } from "../../search/plan.ts"
-import { type MetDefect, statesSeenMax } from "../../search/report.ts"
+import { type KnownBugHit, statesSeenMax } from "../../search/report.ts"
 import { cached } from "../../support/collections.ts"
 import { formatCount } from "../../support/text.ts"
 import { decideOverCandidates, summarise } from "../replay/guesses.ts"
@@ -125,7 +125,7 @@ function runCandidate(scenario: Scenario, context: CheckContext, settled: Incide
       doubts: doubtIdleEvents(counts.report()),
       ...(outcome !== undefined && { outcome }),
     },
-    ...(goal === undefined && { met: others.flatMap((one) => toMetDefect(one, properties) ?? []) }),
+    ...(goal === undefined && { met: others.flatMap((one) => toKnownBugHit(one, properties) ?? []) }),
   }
 }
 
@@ -148,12 +148,12 @@ function toViolation(finding: TimingFinding): Violation {
   )
 }
 
-const toCounterexample = (finding: TimingFinding, properties: MetDefect["properties"]) => {
+const toCounterexample = (finding: TimingFinding, properties: KnownBugHit["properties"]) => {
   const { config, model } = finding.trace
   return { config, model, properties, violation: toViolation(finding), settings: finding.fixes }
 }
 
-function toCheckFinding(finding: TimingFinding, properties: MetDefect["properties"]) {
+function toCheckFinding(finding: TimingFinding, properties: KnownBugHit["properties"]) {
   const { trace: _, timing: __, fixes: ___, violation: ____, ...own } = finding
   return { ...own, counterexample: toCounterexample(finding, properties) }
 }
@@ -168,7 +168,7 @@ const withOtherViolations = (report: RandomReport, others: readonly TimingFindin
   ),
 })
 
-function toMetDefect(finding: TimingFinding, properties: MetDefect["properties"]): MetDefect | undefined {
+function toKnownBugHit(finding: TimingFinding, properties: KnownBugHit["properties"]): KnownBugHit | undefined {
   const { cause, trace } = finding
   const bug = listReleaseBugs(trace).find(({ id }) => cause.kind === "known-bug" && id === cause.id)
   return bug && { id: bug.id, says: bug.says, ...toCounterexample(finding, properties) }

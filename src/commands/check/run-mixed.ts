@@ -54,7 +54,7 @@ export function toEngineResult(
   searched: SearchResult,
 ): Omit<EngineResult, "workers"> {
   const { report, properties } = searched
-  const { counterexample, knownDefects: met } = report
+  const { counterexample, knownBugs: met } = report
   return {
     scenario:
       counterexample === undefined ? scenario : withConfig(scenario, counterexample.config, counterexample.model),

@@ -102,7 +102,7 @@ export function runTimings(scenario: Scenario, context: CheckContext, trace: Tra
     const violation = isCertain ? timing.violation : suspected && retrace(cluster.model, cluster.properties, suspected)
     if (violation === undefined) return
     const { knownBug, ...blamed } = blame(search, { spec, violation })
-    const bug = plan.knownDefects.find(({ id }) => id === knownBug)
+    const bug = plan.knownBugs.find(({ id }) => id === knownBug)
     const finding: NumberedFinding = { ...(bug === undefined ? blamed : judgeHit(search, bug, blamed)), job: number }
     if (bug !== undefined && finding.kind !== "harmful") {
       count({ knownBugs: { [bug.id]: finding } })

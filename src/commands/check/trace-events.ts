@@ -73,7 +73,7 @@ export function toTimingsScenario(
     allProperties: propertiesByName(system, config),
     propertyNames,
     variations: [],
-    knownDefects: [],
+    knownBugs: [],
     allowedLosses: {},
     run: { runs: usualTimings, strategy: "events" },
   }

@@ -83,9 +83,8 @@ function withoutIdleAcceptance(
 ): Judged<CheckFinding> {
   const { accept: _, ...rest } = violation
   const { cause } = violation
-  const { unexcusedDefects = [], overrides = [] } = scenario
-  const isSet =
-    cause.kind === "known-bug" && unexcusedDefects.some((bug) => bug.id === cause.id && isSetBy(bug, overrides))
+  const { failingBugs = [], overrides = [] } = scenario
+  const isSet = cause.kind === "known-bug" && failingBugs.some((bug) => bug.id === cause.id && isSetBy(bug, overrides))
   return request.strict || isSet ? rest : violation
 }
 

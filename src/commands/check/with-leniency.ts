@@ -17,12 +17,12 @@ export function withLeniency(
   given: Scenario,
   request: Pick<CheckOptions, "strict" | "properties" | "trace">,
 ): Scenario & { readonly leniency: Leniency } {
-  const { knownDefects, unexcusedDefects = [], failOn = [], overrides = [] } = given
+  const { knownBugs, failingBugs = [], failOn = [], overrides = [] } = given
   const { losses = [], bugs = [] } = given.accepted ?? {}
-  const listed = [...knownDefects, ...unexcusedDefects]
+  const listed = [...knownBugs, ...failingBugs]
   const ofRelease = isCustom(given.system) ? [] : listKnownBugs(given)
   const all = [...listed, ...ofRelease.filter(({ id }) => listed.every((one) => one.id !== id))]
-  const accepted = { losses, bugs: [...bugs, ...knownDefects.map(({ id }) => id)] }
+  const accepted = { losses, bugs: [...bugs, ...knownBugs.map(({ id }) => id)] }
   // Who sets the rule of a bug on the command line wants to see what that value does.
   const failing = [
     ...[...failOn, ...alwaysFailing].filter((name) => !losses.includes(name) && !accepted.bugs.includes(name)),
@@ -38,8 +38,8 @@ export function withLeniency(
   const scenario = {
     ...given,
     leniency,
-    knownDefects: all.filter((bug) => !endsSearch(bug)),
-    unexcusedDefects: all.filter(endsSearch),
+    knownBugs: all.filter((bug) => !endsSearch(bug)),
+    failingBugs: all.filter(endsSearch),
   }
   return { ...scenario, allowedLosses: request.strict ? {} : { ...exemptFaults(scenario), ...given.allowedLosses } }
 }

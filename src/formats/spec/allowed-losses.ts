@@ -16,7 +16,7 @@ import { checkDocument } from "../../support/validate.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
 import { readBugEntry } from "./bugs.ts"
 import { ruleChoices } from "./choices.ts"
-import { listKnownBugs, readKnownBugs } from "./known-bugs.ts"
+import { listBugsOf, listKnownBugs } from "./known-bugs.ts"
 import { exceptionIn, listExceptions } from "./property-names.ts"
 import { propertiesByName, type System } from "./system.ts"
 import { applyEachAlternative, type Variations } from "./variations.ts"
@@ -84,7 +84,7 @@ function readBugIds(
   ids: z.infer<typeof bugIdsSchema> | undefined = [],
   described: Described,
 ): readonly string[] {
-  if (typeof ids === "string") return readKnownBugs(document, ids, described).map(({ id }) => id)
+  if (typeof ids === "string") return listBugsOf(ids, described).map(({ id }) => id)
   return ids.map((id, index) => readBugId(document, [key, index], id, described))
 }
 

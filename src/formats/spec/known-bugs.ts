@@ -1,5 +1,5 @@
 /**
- * The scenario key `knownDefects`, which lists the bugs of the catalogue that are expected failures. In a bug's entry,
+ * The scenario key `knownBugs`, which lists the bugs of the catalogue that are expected failures. In a bug's entry,
  * `choice` has the rule values that cause it, and `mended` has those that fix a bug which the current release still
  * has. This file finds the listed bugs that a configuration really has, each with the overrides that would fix it.
  */
@@ -8,10 +8,8 @@ import { join } from "node:path"
 import type { Property } from "../../engine/index.ts"
 import { cached } from "../../support/collections.ts"
 import { packageRoot } from "../../support/package-root.ts"
-import { inputError } from "../../support/problem.ts"
 import { partAt } from "../../support/validate.ts"
-import type { SpecDocument } from "../../support/yaml/document.ts"
-import { type Bug, readBugEntry, readCorpus, readOpenBugs } from "./bugs.ts"
+import { type Bug, readCorpus, readOpenBugs } from "./bugs.ts"
 import { ruleChoices } from "./choices.ts"
 import { profileIn } from "./configuration.ts"
 import { readPackageRules } from "./history.ts"
@@ -103,34 +101,12 @@ const readCatalogue = (root: string): Catalogue =>
     return { bugs, others: [...outOfScope.map(toCatalogueBug), ...ofRules] }
   })
 
-/**
- * The bugs that a scenario lists, as far as its configuration and its release have them. `all` means those of the latest
- * release, and `release` means `listKnownBugs`. Fails with BAD_SPEC where an id names no bug of this model.
- */
-export function readKnownBugs(
-  document: SpecDocument,
-  ids: readonly string[] | "all" | "release",
-  configured: ConfiguredSystem,
-): readonly KnownBug[] {
-  const { system, root = packageRoot } = configured
-  const folder = join(root, "spec/bugs")
-  if (ids === "release") return listKnownBugs(configured)
-  if (ids === "all") return findPresentBugs(configured, readOpenBugs(folder))
-
-  function listed(id: string, index: number): Bug {
-    const refuse = (says: string): Error =>
-      inputError("BAD_SPEC", document.file, [
-        { ...document.place(["knownDefects", index]), says: `knownDefects.${index}: ${says}` },
-      ])
-    const entry = readBugEntry(id, folder)
-    if (typeof entry === "string") throw refuse(entry)
-    if ("outOfScope" in entry) throw refuse(`${entry.id} is not modelled, so no check can hit it. Remove it`)
-    const foreign = findForeignRule(entry, system)
-    if (foreign === undefined) return entry
-    throw refuse(`${entry.id} is about ${foreign}, which the model ${system.name} does not have. Remove it`)
-  }
-
-  return findPresentBugs(configured, [...new Map(ids.map(listed).map((bug) => [bug.id, bug])).values()])
+/** The bugs that `knownBugs: all` or `knownBugs: release` stands for, as far as a configuration has them. */
+export function listBugsOf(which: "all" | "release", configured: ConfiguredSystem): readonly KnownBug[] {
+  const { root = packageRoot } = configured
+  return which === "release"
+    ? listKnownBugs(configured)
+    : findPresentBugs(configured, readOpenBugs(join(root, "spec/bugs")))
 }
 
 /** Those of some bugs that a configuration and its release have. */

@@ -1,7 +1,7 @@
 /**
  * Turns a scenario file into something that can be searched. It validates the file, computes the complete
  * configuration, builds the model, and selects the properties. It also reads what varies between runs (`vary`) and
- * which failures are expected (`knownDefects`, `allowedLosses`), and collects notes that tell the user how the file was
+ * which failures are expected (`knownBugs`, `allowedLosses`), and collects notes that tell the user how the file was
  * interpreted.
  */
 
@@ -81,9 +81,9 @@ export interface Scenario {
   readonly variations: Variations
   /** The settings for which a stored trace may use its own value. */
   readonly tracesMaySet?: readonly string[]
-  readonly knownDefects: readonly KnownBug[]
+  readonly knownBugs: readonly KnownBug[]
   /** Listed known bugs that still fail a check, because the user set their rule or requested a strict check. */
-  readonly unexcusedDefects?: readonly KnownBug[]
+  readonly failingBugs?: readonly KnownBug[]
   /** The rules and budgets that the user set explicitly. A check reports any that it did not exercise. */
   readonly chosen?: UserChoices
   readonly allowedLosses: AllowedLosses
@@ -142,8 +142,8 @@ export function buildScenario(
   const variations = readVariations(configuration.document, vary, system, configuration)
   const accepted = readAccepted(document, { system, config, root, variations })
   const listed = findAcceptedBugs([written.knownBugs, written.knownDefects], accepted, { system, config, root })
-  const unexcusedDefects = listed.filter((bug) => isSetBy(bug, configuration.set))
-  const knownDefects = listed.filter((bug) => !unexcusedDefects.includes(bug))
+  const failingBugs = listed.filter((bug) => isSetBy(bug, configuration.set))
+  const knownBugs = listed.filter((bug) => !failingBugs.includes(bug))
   if (!isAll) checkPropertyNames(document, properties, names)
   const selected = selectByNames(system, config, listed, propertyNames)
   return {
@@ -162,7 +162,7 @@ export function buildScenario(
         model,
         (path) => isChosen(path) && !hasEffectElsewhere(system, config, variations, path),
       ),
-      ...unexcusedDefects.map(
+      ...failingBugs.map(
         ({ id }) => `The known bug ${id} is not an expected failure here, because --set names its rule`,
       ),
       ...notesOnUnreleased(system, config),
@@ -184,8 +184,8 @@ export function buildScenario(
     allProperties: properties,
     propertyNames,
     variations,
-    knownDefects,
-    unexcusedDefects,
+    knownBugs,
+    failingBugs,
     allowedLosses,
     accepted,
     failOn: readFailOn(document, written.failOn ?? [], { system, config, root }),
@@ -211,14 +211,12 @@ export function withConfig(scenario: Scenario, config: unknown, model = scenario
 
 /** A scenario that should pass: its known bugs are fixed, and no fault with an allowed loss happens. */
 export function withoutExpectedFailures(scenario: Scenario): Scenario {
-  const { system, config, knownDefects, allowedLosses } = scenario
+  const { system, config, knownBugs, allowedLosses } = scenario
   const budgets = Object.keys(allowedLosses).filter((key) => !isUnbudgeted(key))
   const unbudgeted = Object.fromEntries(Object.entries(allowedLosses).filter(([key]) => isUnbudgeted(key)))
   const harmless = toOverrides(Object.fromEntries(budgets.map((name) => [`budgets.${name}`, 0])))
-  const changed = applyOverrides(system, config, [...collectFixes(knownDefects), ...harmless])
-  return changed === config
-    ? scenario
-    : { ...withConfig(scenario, changed), knownDefects: [], allowedLosses: unbudgeted }
+  const changed = applyOverrides(system, config, [...collectFixes(knownBugs), ...harmless])
+  return changed === config ? scenario : { ...withConfig(scenario, changed), knownBugs: [], allowedLosses: unbudgeted }
 }
 
 /** The accepted bugs that a configuration has, in the order of their list. */

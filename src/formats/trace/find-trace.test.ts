@@ -19,7 +19,7 @@ test.each([
   "candidate-5",
   "traces/bugs/CANDIDATE-5.yaml",
   "node_modules/quorate/traces/bugs/CANDIDATE-5.yaml",
-])("%s is the trace of an unreported defect", (given) => {
+])("%s is the trace of an unreported bug", (given) => {
   expect(findTrace(given, packageRoot).shownAs).toBe("traces/bugs/missed-epoch.yaml")
 })
 

@@ -3,7 +3,7 @@
 //
 // A bug is named only if its fix alone removes the harm, and every event has the same effect as without it.
 
-import { collectFixes, type KnownBug, readKnownBugs } from "../../formats/spec/known-bugs.ts"
+import { collectFixes, type KnownBug, listKnownBugs } from "../../formats/spec/known-bugs.ts"
 import type { IncidentTrace } from "../load.ts"
 import type { IncidentRun } from "../run/run-incident.ts"
 import { hasLoss, rerun, type Timings } from "./rerun.ts"
@@ -18,7 +18,7 @@ export function findKnownCauses(
   const { plan, events } = incident
   const harms = [hasLoss, hasStall].filter((hasHarm) => hasHarm(incident))
   if (harms.length === 0) return []
-  const bugs = readKnownBugs(plan.file.document, "release", { system, config, root: plan.options.root })
+  const bugs = listKnownBugs({ system, config, root: plan.options.root })
   const causes = harms.flatMap(
     (hasHarm) =>
       findSuspect(bugs, (some) => {

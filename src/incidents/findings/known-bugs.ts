@@ -52,16 +52,16 @@ export function newBugBlamer(
   return (finding) => {
     const { cause, violation, property } = finding
     if (cause.kind !== "within-guarantee" || violation === undefined) return finding
-    const knownDefects = bugs ?? listReleaseBugs(cluster)
-    if (knownDefects.length === 0) return finding
+    const knownBugs = bugs ?? listReleaseBugs(cluster)
+    if (knownBugs.length === 0) return finding
     const context = cached(contexts, property, () => {
-      const scenario = { system, config, knownDefects, allowedLosses, chosen }
+      const scenario = { system, config, knownBugs, allowedLosses, chosen }
       return newSearchContext({ ...createPlan(scenario, { propertyNames: [property] }), withoutTraces: "all" })
     })
     // A fix seems to remove a violation that this model cannot show at all.
     if (reproduceIn(context.build, { spec: scenarioSpec(), violation }, {}) === undefined) return finding
     const { knownBug } = blame(context, { spec: scenarioSpec(), violation })
-    const bug = knownDefects.find(({ id }) => id === knownBug)
+    const bug = knownBugs.find(({ id }) => id === knownBug)
     return bug === undefined ? finding : { ...finding, cause: toBugCause(bug) }
   }
 }

@@ -38,8 +38,8 @@ function select(prepared: Prepared): Guarantees {
     entries.filter((entry) => entry !== "affected"),
   )
   const exempt = mapValues(system.exemptions ?? {}, (_, key) => ["affected", ...(skipped[key] ?? [])])
-  const knownDefects = listReleaseBugs({ system, config })
-  const scenario = { system, config, knownDefects, allowedLosses: { ...skipped, ...exempt }, chosen }
+  const knownBugs = listReleaseBugs({ system, config })
+  const scenario = { system, config, knownBugs, allowedLosses: { ...skipped, ...exempt }, chosen }
   const plan = { ...createPlan(scenario, { propertyNames }), withoutTraces: "all" } as const
   const all = selectPlanProperties(plan, config).filter((one) => one.kind !== "sometimes" || isNotice(one))
   return {

@@ -79,11 +79,11 @@ function fromScenario(caller: string, scenario: Scenario): SimulationSetup {
 
 /** The user's own properties, and the names of the built-in ones if the scenario has only some. Goals are left to a search. */
 function listProperties(scenario: Scenario): readonly (string | Property<object>)[] {
-  const { system, config, knownDefects, properties } = scenario
+  const { system, config, knownBugs, properties } = scenario
   const own = [...(system.extension?.properties ?? []), ...foreignProperties(scenario)]
   const isOwn = (name: string): boolean => own.some((one) => one.name === name)
   const builtIn = properties.filter((one) => one.kind !== "sometimes" && !isOwn(one.name)).map(({ name }) => name)
-  const hasAll = selectByNames(system, config, knownDefects, null).every(
+  const hasAll = selectByNames(system, config, knownBugs, null).every(
     (one) => one.kind === "sometimes" || isOwn(one.name) || builtIn.includes(one.name),
   )
   return [...own.filter((one) => !isNotice(one)), ...(hasAll ? [] : [...builtIn, "none"])]

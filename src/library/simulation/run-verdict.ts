@@ -86,7 +86,7 @@ function judgeAs(
   }
 }
 
-const listBugs = ({ prepared }: SimulationLink): readonly KnownBug[] => guaranteesOf(prepared).context.plan.knownDefects
+const listBugs = ({ prepared }: SimulationLink): readonly KnownBug[] => guaranteesOf(prepared).context.plan.knownBugs
 
 /** The outcomes that Kafka allows, such as a skipped record. They fail only a strict check. */
 export const listNotices = (link: SimulationLink): readonly RunFinding[] =>

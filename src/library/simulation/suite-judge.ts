@@ -95,7 +95,7 @@ export class SuiteJudge {
       const { cause, isInternal } = finding
       const key = JSON.stringify([cause, cause.kind === "known-bug" && isInternal])
       if (!this.tolerated.has(key)) this.tolerated.set(key, finding)
-      const bugs = cause.kind === "known-bug" ? guaranteesOf(prepared).context.plan.knownDefects : []
+      const bugs = cause.kind === "known-bug" ? guaranteesOf(prepared).context.plan.knownBugs : []
       for (const { id, says } of bugs) if ("id" in cause && cause.id === id) this.knownBugs.set(id, { id, says })
     }
   }

@@ -158,7 +158,7 @@ function listSettings(plan: SearchPlan, spec: ClusterSpec): VaryAlternative {
   return [
     ...toOverrides(Object.fromEntries(only)),
     ...listClusterSettings(plan, spec),
-    ...listFixSettings(plan.knownDefects, spec.fixedBugs),
+    ...listFixSettings(plan.knownBugs, spec.fixedBugs),
     ...toOverrides(Object.fromEntries(undone.map(({ id, usual }) => [id, usual]))),
   ]
 }

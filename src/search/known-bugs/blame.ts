@@ -22,11 +22,11 @@ import { failsWithOriginalRules } from "./control.ts"
 export function blame(
   context: SearchContext,
   found: SearchFinding,
-  knownDefects = context.plan.knownDefects,
+  knownBugs = context.plan.knownBugs,
 ): SearchFinding & { readonly knownBug?: string } {
   const { build } = context
   const { fixedBugs } = found.spec
-  const suspects = rankSuspects(context.plan, knownDefects, found.violation).filter((id) => !fixedBugs.includes(id))
+  const suspects = rankSuspects(context.plan, knownBugs, found.violation).filter((id) => !fixedBugs.includes(id))
   if (suspects.length === 0) return found
   const reproduceWithFixes = (finding: SearchFinding, ids: readonly string[]) =>
     reproduceIn(build, finding, { fixedBugs: [...fixedBugs, ...ids] })

@@ -39,7 +39,7 @@ export function judgeHit(
   if (properties.some((one) => one.name === violation.property && isInternal(plan, one)))
     return { ...hit, kind: "internal" }
   if (!failsSearch(plan, causeOfBug(bug))) return { ...hit, kind: "tolerated" }
-  const unreleased = plan.knownDefects.filter(
+  const unreleased = plan.knownBugs.filter(
     ({ id, fixedIn }) => fixedIn === undefined && hit.spec.fixedBugs.includes(id),
   )
   const real =
@@ -59,7 +59,7 @@ export interface HarmSearch {
 export function planHarmSearch(plan: SearchPlan, hits: Hits): HarmSearch | undefined {
   const worst = findWorstHit(hits)
   const isFixable = (bug: KnownBug): boolean => bug.id in hits && failsSearch(plan, causeOfBug(bug))
-  if (!plan.knownDefects.some(isFixable) || (worst !== undefined && rankHarm(worst) === 0)) return undefined
+  if (!plan.knownBugs.some(isFixable) || (worst !== undefined && rankHarm(worst) === 0)) return undefined
   const isSafetyOnly = worst !== undefined
   const fixedBugs = Object.entries(hits)
     .filter(

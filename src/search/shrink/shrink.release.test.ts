@@ -6,7 +6,7 @@ import { packageRoot } from "../../support/package-root.ts"
 const manyFaults = `
 model: cluster
 about: A client of Kafka 3.0.0 and a recreated topic, among many faults that do not matter
-knownDefects: all
+knownBugs: all
 otherBudgets: 0
 config:
   zookeeper: { servers: 1 }

@@ -105,9 +105,9 @@ function pickTraceSettings(
  * which it differs from the scenario. Any other fix could derail its steps. The trace of a property may show any known
  * bug, so it gets all fixes.
  */
-function selectFixes({ knownDefects, config: own }: SearchPlan, { name, config }: StoredTrace): readonly string[] {
+function selectFixes({ knownBugs, config: own }: SearchPlan, { name, config }: StoredTrace): readonly string[] {
   const isOfBug = /^(bugs|real)\//.test(name)
-  return knownDefects
+  return knownBugs
     .filter(
       ({ id, correction }) =>
         !isOfBug ||

@@ -57,14 +57,12 @@ describe.each(general)("%s", (name) => {
       partAt(config, path) === undefined ? [] : [[id, String(partAt(config, path))]],
     )
     const rules = { ...Object.fromEntries(beside), ...choice }
-    const knownDefects = plan.knownDefects.filter((one) =>
-      one.correction.every(({ path }) => !(path.join(".") in rules)),
-    )
-    const unexcusedDefects = plan.knownDefects.filter((one) => !knownDefects.includes(one))
+    const knownBugs = plan.knownBugs.filter((one) => one.correction.every(({ path }) => !(path.join(".") in rules)))
+    const failingBugs = plan.knownBugs.filter((one) => !knownBugs.includes(one))
     const changed = {
       ...plan,
-      knownDefects,
-      unexcusedDefects,
+      knownBugs,
+      failingBugs,
       config: applyOverrides(system, plan.config, parseOverrides(rules)),
     }
     // An alternative of `vary` would undo this choice, unless it comes from --set.

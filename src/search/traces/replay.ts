@@ -52,14 +52,14 @@ export function hasRegressed(system: System, trace: StoredTrace, rulesFrom: unkn
  * would hide its return. So where it has returned, only the listed bugs of old releases remain.
  */
 export function findSuspects(
-  { system, knownDefects }: SearchPlan,
+  { system, knownBugs }: SearchPlan,
   trace: StoredTrace,
   config: unknown,
 ): readonly KnownBug[] {
-  if (!hasRegressed(system, trace, config)) return knownDefects
+  if (!hasRegressed(system, trace, config)) return knownBugs
   // The first value of a rule choice is its default. A bug's `correction` lists the rule choices that fix it.
   const released = new Map(ruleChoicesIn(system, config).map(({ id, values }) => [id, values[0]]))
-  return knownDefects.filter(({ correction }) =>
+  return knownBugs.filter(({ correction }) =>
     correction.some(({ path }) => partAt(config, path) !== released.get(formatPath(path))),
   )
 }

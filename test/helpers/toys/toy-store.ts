@@ -178,7 +178,7 @@ export const storeText = (keys: object = {}): string =>
       about: "A store",
       otherBudgets: 2,
       run: { runs: 120 },
-      knownDefects: ["forgotten-epoch"],
+      knownBugs: ["forgotten-epoch"],
       allowedLosses: { wipes: ["values-stay"] },
       ...keys,
     },

@@ -64,6 +64,7 @@ test("a rule that changes nothing does not pass", () => {
   expect(() => assertModel(idle.model, scenario.properties, { numRuns: 5, seed: 1 })).toThrow("never changed")
   const misplaced = { ...scenario, rules: {} }
   expect(() => search(misplaced)).toThrow("rules has no effect")
+  expect(() => search({ ...scenario, knownBugs: ["KIP-101"] } as never)).toThrow("knownBugs has no effect")
 })
 
 test("an own property that was never evaluated or reached does not pass", () => {

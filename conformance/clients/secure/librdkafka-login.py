@@ -17,3 +17,5 @@ for login in logins:
         producer.poll(0.1)
     if results[0]:
         print(results[0].str())
+    producer.purge()
+    producer.flush()

@@ -142,7 +142,8 @@ export class DiagramSearch {
     this.#workMax = Number.POSITIVE_INFINITY
     if (this.#found !== undefined) return this.#reportViolation(this.#found.property, this.#found.way)
     if (meter.work >= this.#nextCheck) {
-      this.#nextCheck = 2 * meter.work
+      // Once the set is complete, the exact checks are under way, so random runs get a smaller share.
+      this.#nextCheck = (reachable.isComplete ? 4 : 2) * meter.work
       const violation = this.#findByChance(Math.floor(meter.work / this.#sizes.workPerRun))
       if (violation !== undefined) return this.#report("undecided", [violation], [])
       this.#workMax = meter.work * (1 + earlyCheckShare)

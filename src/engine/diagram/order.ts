@@ -4,16 +4,15 @@
 import { groupBy } from "../../support/collections.ts"
 import type { ComponentValues } from "../memo/catalogue.ts"
 import { newSeededChoice, type SeededChoice } from "../seeded-choice.ts"
+import { findHub, type Group, mergeNeighbours, sampleColumn } from "./columns.ts"
 import { applyMove, type Move, type Queries, type Query, type Rule } from "./queries.ts"
 
 /** Names the level of a component, such as `["brokers", "1", "status"]`. The levels are sorted by these names. */
 export type LevelNamer = (path: readonly string[]) => string
 
-type Group = readonly number[]
-
 const walkLength = 120
-/** Neighbours share a level while the sample has at most so many combinations of their values. */
-const combinationsMax = 100
+/** A switch, such as whether a process is up, is read by at least so many rules for each rule that writes it. */
+const readersOfSwitch = 7
 const sampleMax = 1_500
 
 export function chooseLevels(
@@ -28,7 +27,7 @@ export function chooseLevels(
   const varying = slots.flatMap(({ list }, slot) => (list.length > 1 ? slot : []))
   const group = (name: LevelNamer): readonly Group[] =>
     [...groupBy(varying, (slot) => name(pathOf(slot)))].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, own]) => own)
-  const groups = nameLevel ? group(nameLevel) : mergeNeighbours(arrange(group(nameEntry), queries.rules, below), rows)
+  const groups = nameLevel ? group(nameLevel) : deriveLevels(group(nameEntry), queries.rules, rows, below)
   const nameOf = (slot: number): string => `${nameLevel?.(pathOf(slot))} ${pathOf(slot).join(".")}`
   /** A component that no walk has changed joins the one whose name begins most like its own. */
   function choose(slot: number): number {
@@ -42,6 +41,27 @@ export function chooseLevels(
   }
   const planned = new Map(groups.flatMap((own, level) => own.map((slot) => [slot, level] as const)))
   return { count: Math.max(1, groups.length), choose: (slot) => planned.get(slot) ?? choose(slot) }
+}
+
+/**
+ * The first level has what most of the state depends on: the entry that says most about the others, and the switches.
+ * Those change seldom, so saturation closes the levels below them once for each of their values.
+ */
+function deriveLevels(
+  entries: readonly Group[],
+  rules: readonly Rule<object>[],
+  rows: readonly Int32Array[],
+  below: SeededChoice,
+): readonly Group[] {
+  const effects = rules.map(({ effect }) => effect).filter(({ writes }) => writes.size > 0)
+  const isSwitch = (slot: number): boolean =>
+    effects.filter(({ reads }) => reads.has(slot)).length >=
+    readersOfSwitch * effects.filter(({ writes }) => writes.has(slot)).length
+  const hub = findHub(entries.map((slots) => sampleColumn(slots, rows)))
+  const first = new Set([...hub, ...entries.flat().filter(isSwitch)])
+  const groups = [[...first], ...entries.map((slots) => slots.filter((slot) => !first.has(slot)))]
+  const used = groups.filter(({ length }) => length > 0)
+  return mergeNeighbours(arrange(used, effects, below).map((slots) => sampleColumn(slots, rows)))
 }
 
 /** The fields of one entry, such as `brokers.1`, belong together, and so do both directions of a channel `1>2`. */
@@ -73,8 +93,8 @@ function walk(queries: Queries<object>, count: number, below: SeededChoice): rea
   return rows.filter((_, at) => at % Math.ceil(rows.length / sampleMax) === 0)
 }
 
-/** Simulated annealing, so that each rule spans few groups. A rule that uses many of them counts little. */
-function arrange(groups: readonly Group[], rules: readonly Rule<object>[], below: SeededChoice): readonly Group[] {
+/** Simulated annealing, so that each rule spans few groups. A rule that uses many counts little. The first group stays first. */
+function arrange(groups: readonly Group[], effects: readonly Query[], below: SeededChoice): readonly Group[] {
   const indexOf = new Map(groups.flatMap((own, index) => own.map((slot) => [slot, index] as const)))
   const toGroups = (slots: Iterable<number>): Group =>
     [...new Set([...slots].flatMap((slot) => indexOf.get(slot) ?? []))].sort()
@@ -82,9 +102,7 @@ function arrange(groups: readonly Group[], rules: readonly Rule<object>[], below
     toGroups([...reads, ...writes]),
     toGroups(writes),
   ]
-  const uses = [...new Map(rules.map(({ effect }) => [describe(effect).join(" "), describe(effect)])).values()].filter(
-    ([, written]) => written.length > 0,
-  )
+  const uses = [...new Map(effects.map(describe).map((use) => [use.join(" "), use])).values()]
   const spans = uses
     .flat()
     .filter(({ length }) => length > 1)
@@ -92,7 +110,7 @@ function arrange(groups: readonly Group[], rules: readonly Rule<object>[], below
   const { length } = groups
   const position = new Int32Array(length)
   function costOf(order: Group): number {
-    for (let at = 0; at < length; at += 1) position[order[at] as number] = at
+    for (let at = 0; at < order.length; at += 1) position[order[at] as number] = at + 1
     let sum = 0
     for (const span of spans) {
       let low = length
@@ -106,66 +124,17 @@ function arrange(groups: readonly Group[], rules: readonly Rule<object>[], below
     }
     return sum
   }
-  let order = groups.map((_, index) => index)
+  let order = [...groups.keys()].slice(1)
   let cost = costOf(order)
-  const tries = Math.min(40_000, 6 * length ** 2)
+  const tries = Math.min(40_000, 6 * order.length ** 2)
   for (let done = 0, heat = cost / length / 4; done < tries; done += 1) {
     const other = [...order]
-    const moved = other.splice(below(length), 1 + below(1 + below(5)))
+    const moved = other.splice(below(order.length), 1 + below(1 + below(5)))
     other.splice(below(other.length + 1), 0, ...(below(3) === 0 ? moved.reverse() : moved))
     const otherCost = costOf(other)
     if (otherCost - cost >= -heat * (1 - done / tries) ** 2 * Math.log((1 + below(1_000)) / 1_000)) continue
     order = other
     cost = otherCost
   }
-  // Of the two directions, the better one begins with the groups that many rules use.
-  costOf(order)
-  const lean = uses
-    .flatMap(([used]) => used)
-    .reduce((sum, index) => sum + (position[index] as number) - (length - 1) / 2, 0)
-  return (lean > 0 ? order.reverse() : order).map((index) => groups[index] as Group)
-}
-
-/** A group with the number of its combination in each row of the sample. */
-interface Column {
-  readonly slots: Group
-  readonly numbers: readonly number[]
-  readonly size: number
-  readonly entropy: number
-}
-
-function toColumn(slots: Group, keys: readonly unknown[]): Column {
-  const same = [...groupBy(keys.keys(), (at) => keys[at]).values()]
-  const numbers = keys.map(() => 0)
-  for (const [number, rows] of same.entries()) for (const at of rows) numbers[at] = number
-  const entropy = same.reduce((sum, { length }) => sum - (length / keys.length) * Math.log2(length / keys.length), 0)
-  return { slots, numbers, size: same.length, entropy }
-}
-
-/** The neighbours that say most about each other are merged first. */
-function mergeNeighbours(groups: readonly Group[], rows: readonly Int32Array[]): readonly Group[] {
-  const columns = groups.map((slots) =>
-    toColumn(
-      slots,
-      rows.map((row) => slots.map((slot) => row[slot] ?? 0).join()),
-    ),
-  )
-  function pairAt(at: number): { readonly both: Column; readonly shared: number } {
-    const [a, b] = columns.slice(at) as [Column, Column]
-    const both = toColumn(
-      [...a.slots, ...b.slots],
-      a.numbers.map((number, row) => number * b.size + (b.numbers[row] as number)),
-    )
-    return { both, shared: both.size > combinationsMax ? 0 : (a.entropy + b.entropy + 0.01) / (both.entropy + 0.01) }
-  }
-  const pairs = columns.slice(1).map((_, at) => pairAt(at))
-  // With very few levels, the diagram would only list the states.
-  while (columns.length > 4) {
-    const best = Math.max(...pairs.map(({ shared }) => shared))
-    const at = pairs.findIndex(({ shared }) => shared === best)
-    if (best === 0) break
-    columns.splice(at, 2, (pairs.splice(at, 1)[0] as ReturnType<typeof pairAt>).both)
-    for (const near of [at - 1, at]) if (near >= 0 && near < pairs.length) pairs[near] = pairAt(near)
-  }
-  return columns.map(({ slots }) => slots)
+  return [...groups.slice(0, 1), ...order.map((index) => groups[index] as Group)]
 }

@@ -2,9 +2,10 @@
 
 import type { Always, AlwaysNext, NoDeadlock, Sometimes } from "../property.ts"
 import { isTerminal } from "../property-checker.ts"
+import { noLevel } from "./levels.ts"
 import { GivenUp } from "./meter.ts"
 import { emptySet } from "./nodes.ts"
-import { Probe } from "./probes.ts"
+import { open, Probe } from "./probes.ts"
 import type { Move, Query } from "./queries.ts"
 import type { Saturation } from "./saturation.ts"
 import { StepSearch, type StepSearchParts } from "./step-search.ts"
@@ -13,8 +14,6 @@ export type SafetyProperty = Always<object> | AlwaysNext<object> | Sometimes<obj
 
 /** Returns the row of such a state. After a pause, it goes on if it gets the same set. */
 export type PropertyCheck = (root: number) => Int32Array | undefined
-
-const standstill: Move = { step: 0, writes: [] }
 
 export class PropertyChecks {
   readonly #parts: StepSearchParts
@@ -40,12 +39,12 @@ export class PropertyChecks {
     return this.untilKnown(probe, () => (selection.locate(probe, root, probe.start) ? levels.fillRow() : undefined))
   }
 
-  /** Several searches, of which a later call skips those that have found nothing in the same set. */
-  #inTurn<T>(list: () => readonly T[], search: (one: T, root: number) => Int32Array | undefined): PropertyCheck {
+  /** Several searches, of which a later call skips those that have found nothing in the same set, with the same known moves. */
+  #inTurn<T>(list: readonly T[], search: (one: T, root: number) => Int32Array | undefined): PropertyCheck {
     const doneFor = new Map<T, string>()
     return (root) => {
-      const key = `${this.#parts.nodes.generation} ${root}`
-      for (const one of list()) {
+      const key = `${this.#parts.nodes.generation} ${root} ${this.#parts.queries.moves.length}`
+      for (const one of list) {
         const row = doneFor.get(one) === key ? undefined : search(one, root)
         if (row !== undefined) return row
         doneFor.set(one, key)
@@ -56,42 +55,55 @@ export class PropertyChecks {
 
   of(property: SafetyProperty): PropertyCheck {
     if (property.kind === "noDeadlock") return this.#ofDeadlock(property)
-    if (property.kind !== "always") return this.#ofSteps(this.#parts.queries.ofStep(property))
+    if (property.kind !== "always") return this.#ofSteps(property)
     const parts = this.#parts.queries.ofInvariant(property).map((query) => this.#parts.probes.of(query))
-    return this.#inTurn(
-      () => parts,
-      (probe, root) => this.#find(probe, root),
-    )
+    return this.#inTurn(parts, (probe, root) => this.#find(probe, root))
   }
 
   /**
-   * Most steps write nothing that a property reads. It then sees what it would see if the state stood still, so one check
-   * covers them all. That fails if the property rejects a standstill, or asks which step it is.
+   * Most steps write nothing that a property reads. It then sees what it would see if the state stood still, so the check
+   * of a standstill covers them all. Only if the property rejects that does a rule need all its steps checked.
    */
-  #ofSteps(query: Query): PropertyCheck {
-    const { probes } = this.#parts
-    const { rules } = this.#saturation
-    let needsAllSteps = false
-    const still = new Probe([query], (probe, level) => {
+  #ofSteps(property: AlwaysNext<object> | Sometimes<object>): PropertyCheck {
+    const query = this.#parts.queries.ofStep(property)
+    // A property often reads less in a standstill, so that is a query of its own.
+    const still = this.#parts.queries.ofStep(property)
+    const ofVisible = new StepSearch(this.#parts, query, still)
+    const ofAll = new StepSearch(this.#parts, query)
+    const accepts = this.#testStandstills(still)
+    return this.#inTurn(this.#saturation.rules, (probed, root) => {
+      const { steps, effect } = probed.rule
+      // The first test can show that the property asks which step it is.
+      const acceptsAny = !still.readsStep && accepts(0, root)
+      const canSkip = still.readsStep ? [...steps].every((step) => accepts(step, root)) : acceptsAny
+      if (canSkip && effect.writes.isDisjointFrom(still.reads)) return undefined
+      const search = canSkip ? ofVisible : ofAll
+      return this.untilKnown(search.probe, () => search.find(probed, root))
+    })
+  }
+
+  /** Returns a test: whether a property accepts, in each state of a set, that a step changes nothing. */
+  #testStandstills(query: Query): (step: number, root: number) => boolean {
+    const { probes, selection } = this.#parts
+    let standstill: Move | undefined
+    const probe = new Probe([query], (own, level) => {
       try {
-        return probes.follow(probe, query, level, standstill)
+        return standstill === undefined ? open : probes.follow(own, query, level, standstill)
       } catch (error) {
         // A standstill is no step of the model, so the property need not cope with it.
         if (error instanceof GivenUp && error.cause !== undefined) return 1
         throw error
       }
     })
-    const ofRules = [false, true].map((isAll) => {
-      const search = new StepSearch(this.#parts, query, !isAll)
-      return this.#inTurn(
-        () => rules.filter(({ rule }) => isAll || !rule.effect.writes.isDisjointFrom(query.reads)),
-        (rule, root) => this.untilKnown(search.probe, () => search.find(rule, root)),
-      )
-    })
-    return (root) => {
-      needsAllSteps ||= this.#find(still, root) !== undefined || query.readsStep
-      return (ofRules[Number(needsAllSteps)] as PropertyCheck)(root)
+    function rejects(step: number, root: number): boolean {
+      standstill = { step, writes: [] }
+      try {
+        return selection.has(probe, root, probes.branch(probe, probe.start, step, noLevel))
+      } finally {
+        standstill = undefined
+      }
     }
+    return (step, root) => !this.untilKnown(probe, () => rejects(step, root))
   }
 
   #ofDeadlock(property: NoDeadlock<object>): PropertyCheck {

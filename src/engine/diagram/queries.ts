@@ -49,6 +49,8 @@ export interface Rule<S> {
   readonly guard: Query
   /** Answers with an index into `moves`. */
   readonly effect: Query
+  /** The numbers of the steps that it has taken. */
+  readonly steps: ReadonlySet<number>
   listEnabled(): readonly EnabledStep<S>[]
 }
 
@@ -126,17 +128,20 @@ export class Queries<S extends object> {
   }
 
   #newRule(action: Action<S>, listEnabled: Rule<S>["listEnabled"]): Rule<S> {
+    const steps = new Set<number>()
     const effect: Query = this.add(() => {
       const moves = listEnabled().map((step) => ({ writes: this.#runner.run(step), step: this.steps.numberOf(step) }))
       if (moves.length === 0) return 0
-      for (const { writes } of moves)
+      for (const { step, writes } of moves) {
+        steps.add(step)
         for (let at = 0; at < writes.length; at += 2) effect.writes.add(writes[at] as number)
+      }
       const key = moves.map(({ step, writes }) => `${step}:${writes}`).join(" ")
       const answer = this.#answers.get(key) ?? this.moves.push(moves) - 1
       this.#answers.set(key, answer)
       return answer
     })
-    return { action, listEnabled, effect, guard: this.add(() => listEnabled().length) }
+    return { action, listEnabled, steps, effect, guard: this.add(() => listEnabled().length) }
   }
 
   /** One for each part of the invariant. */

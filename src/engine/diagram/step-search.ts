@@ -27,7 +27,7 @@ export interface StepSearchParts extends Diagram {
 export class StepSearch {
   readonly probe: Probe
   readonly #query: Query
-  readonly #skipsInvisible: boolean
+  readonly #standstill: Query | undefined
   readonly #moves: Queries<object>["moves"]
   readonly #nodes: Nodes
   readonly #levels: Levels
@@ -37,16 +37,18 @@ export class StepSearch {
   readonly #cleared: VisitedTriples
   /** Undefined until the rule's writes are decided. */
   #move: Move | undefined
+  /** Rises whenever the search meets a visible move, or a cleared node that has one below it. */
+  #sightings = 0
   /** What the probe knew when the visible moves were listed. They are kept by answer of an effect, and by their text. */
   #knowledge = -1
   #readsStep = false
   readonly #byAnswer = new Map<number, readonly VisibleMove[]>()
   readonly #byText = new Map<string, VisibleMove>()
 
-  /** With `skipsInvisible`, it leaves out the steps that write nothing which the property reads. */
-  constructor(parts: StepSearchParts, query: Query, skipsInvisible: boolean) {
+  /** With `standstill`, it leaves out the steps that write nothing which the property reads in a standstill. */
+  constructor(parts: StepSearchParts, query: Query, standstill?: Query) {
     this.#query = query
-    this.#skipsInvisible = skipsInvisible
+    this.#standstill = standstill
     this.#moves = parts.queries.moves
     this.#nodes = parts.nodes
     this.#levels = parts.levels
@@ -54,7 +56,7 @@ export class StepSearch {
     this.#meter = parts.meter
     this.#selection = parts.selection
     this.#cleared = parts.cleared
-    this.probe = new Probe([query], (probe, level) =>
+    this.probe = new Probe(standstill ? [query, standstill] : [query], (probe, level) =>
       this.#move === undefined ? open : parts.probes.follow(probe, query, level, this.#move),
     )
   }
@@ -83,7 +85,13 @@ export class StepSearch {
     const probes = this.#probes
     const answer = probes.answers.all[ofEffect] as number
     if (answer !== open) return answer > 0 && this.#searchMoves(answer, level, node, own)
-    if (this.#cleared.has(node, ofEffect, own)) return false
+    const cleared = this.#cleared
+    if (cleared.has(node, ofEffect, ~this.probe.start)) return false
+    const before = this.#sightings
+    if (cleared.has(node, ofEffect, own)) {
+      this.#sightings += 1
+      return false
+    }
     this.#meter.tick()
     const { words } = this.#nodes
     for (let at = node + header, end = at + (words[node + 1] as number); at < end; at += 2) {
@@ -95,12 +103,14 @@ export class StepSearch {
       const below = probes.next(this.probe, own, level, value)
       if (this.#search(guard, effect, level + 1, child, guardBelow, effectBelow, below)) return true
     }
-    this.#cleared.add(node, ofEffect, own)
+    // Without a visible move below, the property's own context makes no difference.
+    cleared.add(node, ofEffect, this.#sightings === before ? ~this.probe.start : own)
     return false
   }
 
   #searchMoves(answer: number, level: number, node: number, context: number): boolean {
     const moves = this.#byAnswer.get(answer) ?? this.#listVisible(answer)
+    this.#sightings += moves.length
     try {
       for (const move of moves) {
         this.#move = move
@@ -115,8 +125,9 @@ export class StepSearch {
 
   #listVisible(answer: number): readonly VisibleMove[] {
     const visible = (this.#moves[answer] as readonly Move[]).flatMap((move) => {
+      const watched = this.#standstill?.reads
+      if (watched && !move.writes.some((slot, at) => at % 2 === 0 && watched.has(slot))) return []
       const writes = move.writes.filter((_, at) => this.probe.mayRead[move.writes[at & ~1] as number] === 1)
-      if (writes.length === 0 && this.#skipsInvisible) return []
       const step = this.#readsStep ? move.step : anyStep
       const known = this.#byText.get(`${step}:${writes}`) ?? { id: this.#byText.size, step, writes }
       this.#byText.set(`${step}:${writes}`, known)

@@ -13,7 +13,6 @@ import { transactionsAsOption } from "../../src/model/transactions/replicated/co
 import { controllerExemptions, exemptLostNodeDisks } from "../exemptions/controllers.ts"
 import { recordExemptions } from "../exemptions/records.ts"
 import { createLossJudge } from "../kafka/durability.ts"
-import { createConditionalProperties } from "../kafka/expectations.ts"
 import { acks1Notices } from "../kafka/lost-records.ts"
 import { listEpochNotes, mayKeepOffsets } from "../kafka/stale-offsets.ts"
 import { createLossProperties } from "../kafka/weak-settings.ts"
@@ -22,6 +21,7 @@ import { kraftPreconditions, splitByPreconditions } from "../preconditions/index
 import { replaceableKraftRules } from "../replaceable-rules.ts"
 import { kraftFitting } from "../trace-fitting.ts"
 import { transactionsOnReplicas } from "../transactions/on-replicas.ts"
+import { createConditionalProperties } from "./conditional-properties.ts"
 import { javaClients, kafkaHarms, withAcks1 } from "./kafka-parts.ts"
 import { listIgnoredKeys, listProducerNotes } from "./producer-notes.ts"
 

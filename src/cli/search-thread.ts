@@ -12,7 +12,7 @@ import { withDemandedSituations } from "../search/doubts.ts"
 import { type Job, runJob } from "../search/job.ts"
 import type { SearchPlan } from "../search/plan.ts"
 import { invariant, QuorateError } from "../support/errors.ts"
-import { loadModule } from "./input/module.ts"
+import { loadModule } from "./module/module.ts"
 import * as heap from "./process/heap.ts"
 import { failThread } from "./process/module-host.ts"
 

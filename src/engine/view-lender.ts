@@ -2,7 +2,7 @@
 // Code that remembers an answer by the identity of an object, as with a WeakMap, would get the answer of an earlier state.
 //
 // So each call gets a proxy of its own for each view. That takes a little time, which a model with `components` does not pay.
-// For such a model, sampling/kept-views.ts looks for that code.
+// For such a model, exhaustive/sampling/kept-views.ts looks for that code.
 
 import { QuorateError } from "../support/errors.ts"
 

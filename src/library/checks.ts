@@ -1,5 +1,6 @@
 import type fc from "fast-check"
 import { checkProperties } from "../engine/check-model.ts"
+import { checkChoicesOf } from "../engine/exhaustive/sampling/choice-identity.ts"
 import type {
   Report as EngineReport,
   ExhaustiveOptions,
@@ -16,7 +17,6 @@ import type {
 } from "../engine/index.ts"
 import * as engine from "../engine/index.ts"
 import { parentNameOf } from "../engine/named-properties.ts"
-import { checkChoicesOf } from "../engine/sampling/choice-identity.ts"
 import { customOrigin, originOf } from "../formats/spec/model-origin.ts"
 import { storyText } from "../formats/trace/story-text.ts"
 import { assertPass } from "../report/assert.ts"

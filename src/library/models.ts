@@ -4,10 +4,10 @@
  * and an exported model remembers the configuration that has built it, so that its violations can be saved as traces.
  */
 import { createLossJudge } from "../../properties/kafka/durability.ts"
-import { createConditionalProperties } from "../../properties/kafka/expectations.ts"
 import { kafkaProperties as plainKafkaProperties } from "../../properties/kafka/index.ts"
 import { createLossProperties } from "../../properties/kafka/weak-settings.ts"
 import { kraftClusterProperties as plainKraftProperties } from "../../properties/kraft/index.ts"
+import { createConditionalProperties } from "../../properties/systems/conditional-properties.ts"
 import { systems as plainSystems } from "../../properties/systems.ts"
 import { transactionsOnReplicas } from "../../properties/transactions/on-replicas.ts"
 import type { Model } from "../engine/index.ts"

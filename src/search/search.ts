@@ -26,7 +26,7 @@ import { findWorstHit, planHarmSearch } from "./known-bugs/harm.ts"
 import { deriveChance, listKnownBugs, type SearchPlan } from "./plan.ts"
 import { reportSearch, type SearchResult, statesSeenMax } from "./report.ts"
 import { type JobRange, newSchedule, nextJob, selectJobs } from "./schedule.ts"
-import { shrinkFinding, shrinkHit } from "./shrink/shrink.ts"
+import { shrinkFinding, shrinkHit } from "./shrink-finding.ts"
 import { strategies } from "./strategies.ts"
 import { addTallies, emptyTally, type NumberedFinding } from "./tally.ts"
 

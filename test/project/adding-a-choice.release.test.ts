@@ -3,7 +3,7 @@ import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterAll, expect, test } from "vitest"
-import { baselineFile } from "../../src/formats/trace/baseline.ts"
+import { baselineFile } from "../../src/formats/baseline/baseline.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { copyProject, projectFiles } from "../helpers/project-files.ts"
 
@@ -73,7 +73,7 @@ test("a new choice changes its definition, the model, the rule, a test, the base
   writeFileSync(join(copy, "src/model/zk-mode/delete-records.test.ts"), ownTest)
   run("tsx", "scripts/generate-schemas.ts")
 
-  const tests = ["src/model/zk-mode/delete-records", "src/formats/spec/json-schemas", "src/formats/trace/baseline"]
+  const tests = ["src/model/zk-mode/delete-records", "src/formats/spec/json-schemas", "src/formats/baseline"]
   run("vitest", "run", "--maxWorkers=1", "--project", "unit", ...tests)
 
   const changed = files.filter((path) => !readFileSync(join(packageRoot, path)).equals(readFileSync(join(copy, path))))

@@ -3,8 +3,8 @@
 import type { RetracedRun, SurvivalEvent } from "../../src/commands/survive/runs/timeline-event.ts"
 import { findBuiltInSystem } from "../../src/driver/release.ts"
 import { takeEnabledSteps } from "../../src/engine/walk.ts"
+import { chooseBaseline } from "../../src/formats/baseline/baseline.ts"
 import { propertiesByName } from "../../src/formats/spec/system.ts"
-import { chooseBaseline } from "../../src/formats/trace/baseline.ts"
 import { judgeTrace } from "../../src/formats/trace/judge.ts"
 import type { TraceData } from "../../src/formats/trace/trace.ts"
 

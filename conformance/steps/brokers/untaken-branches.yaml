@@ -134,7 +134,7 @@
       - readRecord, if kafka.transactions?.isDropped(replica, fetch.offset)
     broker/replica/serve-follower.ts:
       - serveFollowerFetch, if isCleaned(fetched.entry)
-    broker/replica/sparse-log.ts:
+    broker/sparse-log.ts:
       - findFirstKept, if low < high
 
 - kind: not compared

@@ -26,6 +26,8 @@ export const controllerComparison: Comparison<KafkaControllers, ClusterState> = 
   sources: [
     "zk-mode/controller/",
     "zk-mode/zookeeper-client/",
+    "zk-mode/zookeeper-purpose.ts",
+    "zk-mode/actions/zookeeper-client.ts",
     "zk-mode/actions/administration/elections.ts",
     "zk-mode/actions/administration/reassignment.ts",
   ],

@@ -40,7 +40,7 @@
       - stays, if controller.leftAlone?.includes(broker) === true
     zk-mode/controller/zookeeper-operations.ts:
       - buildReads, case "isrChanges"
-    zk-mode/zookeeper-client/actions.ts:
+    zk-mode/actions/zookeeper-client.ts:
       - handleWatchEvent, if path === paths.controllerEpoch
       - handleWatchEvent, if ignoresChanges
       - handleWatchEvent, if path === paths.isrChanges
@@ -133,7 +133,7 @@
     zk-mode/controller/task-results.ts:
       - handleTaskResult, if results.some((result) => !result.ok && result.error === "SessionExpired")
       - handleTaskResult, if result.error === "SessionExpired"
-    zk-mode/zookeeper-client/actions.ts:
+    zk-mode/actions/zookeeper-client.ts:
       - DisconnectFromZooKeeper.effect, if splitsBatches
     zk-mode/zookeeper-client/registration.ts:
       - handleConnection, if isOfOtherCluster(kafka, draft, broker, storedClusterId(draft, broker))
@@ -191,9 +191,9 @@
       - runStep, unless decide(kafka, draft, me, partition)
     zk-mode/controller/task-results.ts:
       - isFenced, unless result.error === "BadVersion"
-    zk-mode/zookeeper-client/actions.ts:
+    zk-mode/actions/zookeeper-client.ts:
       - handleWatchEvent, unless path.startsWith(paths.topics) (2)
-    zk-mode/zookeeper-client/purpose.ts:
+    zk-mode/zookeeper-purpose.ts:
       - requestIfPossible, unless canRequest(draft, brokerProcess(me))
 - kind: impossible
   because: It narrows a type

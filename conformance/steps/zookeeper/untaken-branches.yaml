@@ -74,7 +74,6 @@
   files:
     - zookeeper/client/
     - zookeeper/serving/
-    - zookeeper/peer/abandon-requests.ts
     - zookeeper/peer/actions/clients.ts
     - zookeeper/peer/leader-requests.ts
     - zookeeper/peer/pending-requests.ts

@@ -1,7 +1,7 @@
 import { sameData } from "../../../src/engine/data.ts"
 import { type Property, sometimes } from "../../../src/engine/index.ts"
 import { offsetsLog } from "../../../src/model/transactions/entries.ts"
-import { committedOffset } from "../../../src/model/transactions/group/offsets-log.ts"
+import { committedOffset } from "../../../src/model/transactions/offsets/offsets-log.ts"
 import type { TransactionalState } from "../../../src/model/transactions/state.ts"
 import type { TransactionSetup } from "../../../src/model/transactions/transactions.ts"
 import { latestLog } from "../leaders.ts"

@@ -1,7 +1,7 @@
 import { afterHealing, always, type Property } from "../../../src/engine/index.ts"
 import { offsetsLog } from "../../../src/model/transactions/entries.ts"
 import { isSubscribed } from "../../../src/model/transactions/group/membership.ts"
-import { findAssignment, hasPendingOffset } from "../../../src/model/transactions/group/offsets-log.ts"
+import { findAssignment, hasPendingOffset } from "../../../src/model/transactions/offsets/offsets-log.ts"
 import type { TransactionalState } from "../../../src/model/transactions/state.ts"
 import type { TransactionSetup } from "../../../src/model/transactions/transactions.ts"
 import { latestLog, leaderLogs } from "../leaders.ts"

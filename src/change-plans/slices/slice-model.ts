@@ -1,7 +1,7 @@
 // The model of one slice. It is built from an ordinary incident, so a run of it can be saved and replayed.
 
+import { toStoredForm } from "../../formats/baseline/baseline.ts"
 import { withValue } from "../../formats/spec/profiled-config.ts"
-import { toStoredForm } from "../../formats/trace/baseline.ts"
 import { findWord, needsOf, type Settings } from "../../incidents/events/vocabulary.ts"
 import type { IncidentPlan } from "../../incidents/plan/plan.ts"
 import { planIncident } from "../../incidents/plan/plan.ts"

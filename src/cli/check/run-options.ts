@@ -15,8 +15,8 @@ import {
   parseWholeNumber,
   reportOptions,
 } from "../input/arguments.ts"
-import { moduleOption, parseModuleOption } from "../input/module.ts"
 import { parseSetOptions } from "../input/set-options.ts"
+import { moduleOption, parseModuleOption } from "../module/module.ts"
 import { checkOutputFiles } from "../print/output-files.ts"
 import { parseOutputFormat, pictureOptions, type TraceOutputFormat } from "../print/picture-options.ts"
 import { parseTraceDetail, type TraceDetail, traceOptions } from "../print/violation-lines.ts"

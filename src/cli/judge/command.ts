@@ -1,6 +1,6 @@
+import { historyFormats, historyInFile } from "../../oracle/history/history-file.ts"
 import { judgeHistory } from "../../oracle/history/judge-history.ts"
 import { type AllowedLosses, lossNames } from "../../oracle/history/read/allowed-losses.ts"
-import { historyFormats, historyInFile } from "../../oracle/history/read/history-file.ts"
 import type { HistoryReport, HistoryViolation } from "../../oracle/history/report.ts"
 import type { Judged } from "../../report/report.ts"
 import { QuorateError } from "../../support/errors.ts"

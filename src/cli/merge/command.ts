@@ -12,8 +12,8 @@ import { type CheckRequest, mergeOptions, parseCheckRequest } from "../check/run
 import type { CommandContext } from "../context.ts"
 import type { ExitCode } from "../exit.ts"
 import { parse } from "../input/arguments.ts"
-import { withModule } from "../input/module.ts"
 import { parseSetOptions } from "../input/set-options.ts"
+import { withModule } from "../module/module.ts"
 import { mergeHelp } from "./help.ts"
 import { readAllShards, readShard, type ShardFile } from "./shard-set.ts"
 

@@ -1,7 +1,7 @@
+import { toStoredForm } from "../../formats/baseline/baseline.ts"
 import { drawRun } from "../../formats/picture/run.ts"
 import { drawRunByEvent, type RunByEvent } from "../../formats/picture/run-by-event.ts"
 import type { Override } from "../../formats/spec/overrides.ts"
-import { toStoredForm } from "../../formats/trace/baseline.ts"
 import type { LossStep } from "../../formats/trace/timeline.ts"
 import type { TimelineFocus } from "../../incidents/result/timeline-focus.ts"
 import type { TracePage } from "../../page/page-data.ts"

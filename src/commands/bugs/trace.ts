@@ -1,12 +1,13 @@
 // Produces the text of `traces/bugs/ID.yaml`, the stored counterexample of a known bug. Existing steps are kept as long
 // as they still show the bug, so that the files change as little as possible. `side` is the bug's scenario with the
 // rule that has the bug. A bug `isCurrent` if the latest release still has it.
+
+import { chooseBaseline, fillDefaults, readBaselineValues } from "../../formats/baseline/baseline.ts"
+import { listLaterChoices } from "../../formats/baseline/later-choices.ts"
 import { type Bug, isCurrent } from "../../formats/spec/bugs.ts"
 import { ruleChoicesLabelled } from "../../formats/spec/choices.ts"
 import { applyOverrides } from "../../formats/spec/overrides.ts"
-import { chooseBaseline, fillDefaults, readBaselineValues } from "../../formats/trace/baseline.ts"
 import { judgeTrace } from "../../formats/trace/judge.ts"
-import { listLaterChoices } from "../../formats/trace/later-choices.ts"
 import { newestBaseline, type TraceData } from "../../formats/trace/trace.ts"
 import { describeTracedBug } from "../../formats/trace/traced-bug.ts"
 import { traceOf, withChanges } from "../../formats/trace/violation.ts"

@@ -17,7 +17,7 @@ import { newSearchContext } from "../../search/context.ts"
 import { failsSearch, findCauseByDesign } from "../../search/leniency.ts"
 import { isSafety } from "../../search/plan.ts"
 import { buildCounterexample, type Counterexample } from "../../search/report.ts"
-import { shrinkTiming } from "../../search/shrink/shrink.ts"
+import { shrinkTiming } from "../../search/shrink-finding.ts"
 import type { CheckContext, EngineResult } from "./outcome.ts"
 import { planSearch } from "./run-mixed.ts"
 

@@ -2,7 +2,7 @@
 
 import { basename } from "node:path"
 import { type PropertiesEntry, parseJavaProperties, splitPropertyEntries } from "../../support/java-properties.ts"
-import { settingTypes } from "../interpret/validation/setting-types.ts"
+import { settingTypes } from "../setting-types.ts"
 import { parseEnvFile } from "./compose/env-file.ts"
 import { isSharedMemory } from "./compose/mounts.ts"
 import { type DraftSetting, propertyOf } from "./containers/environment.ts"

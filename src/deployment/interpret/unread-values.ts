@@ -1,7 +1,7 @@
 // Drops the values that no result needs, so that no password of a cluster's files can reach an output.
 
 import { type ClusterInput, type ConfiguredProcess, type InputSetting, isUsed } from "../files/setting.ts"
-import { settingTypes } from "./validation/setting-types.ts"
+import { settingTypes } from "../setting-types.ts"
 
 /** The settings with free text that the quorum's checks and the model read. */
 const readAsText =

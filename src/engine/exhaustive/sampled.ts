@@ -1,16 +1,16 @@
 // The last safety check of a search. A pass relies on the memos and on any declared symmetry, and both are wrong if the
-// model's code depends on more than the state. So a sample of states is compared with plain execution (../sampling).
+// model's code depends on more than the state. So a sample of states is compared with plain execution (sampling/).
 // This file decides when that is needed, and how large the sample is.
 
 import { QuorateError } from "../../support/errors.ts"
 import type { RowModel } from "../memo/row-model.ts"
 import type { Property } from "../property.ts"
 import type { SampleReport, Violation } from "../report.ts"
-import { checkChoicesOf } from "../sampling/choice-identity.ts"
-import { compareSample, sampleStepsFor } from "../sampling/sample.ts"
 import type { BreadthFirstResult } from "./breadth-first.ts"
 import type { ExhaustiveOptions } from "./options.ts"
 import type { Canonicaliser } from "./parts/canon.ts"
+import { checkChoicesOf } from "./sampling/choice-identity.ts"
+import { compareSample, sampleStepsFor } from "./sampling/sample.ts"
 
 /** With `verify`, the sample has at most so many steps. It keeps the text of each state. */
 const verifiedStepsMax = 200_000

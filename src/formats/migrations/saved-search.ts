@@ -4,11 +4,11 @@
 import { sameData } from "../../engine/data.ts"
 import { isRecord, tryParseJson } from "../../support/collections.ts"
 import { partAt } from "../../support/validate.ts"
+import { listLaterChoices } from "../baseline/later-choices.ts"
 import { dropIneffectiveChoices } from "../spec/configuration.ts"
 import { applyOverrides } from "../spec/overrides.ts"
 import type { System } from "../spec/system.ts"
 import { compareVersions } from "../spec/versions.ts"
-import { listLaterChoices } from "../trace/later-choices.ts"
 
 /** Who began a saved search, and on which model. */
 export interface SearchOrigin {

@@ -9,6 +9,15 @@ import { collectDefaults, shapeOf, shapesAt } from "../../support/shape.ts"
 import { formatFirstNames } from "../../support/text.ts"
 import { partAt } from "../../support/validate.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
+import {
+  addedKeys,
+  fillDefaults,
+  findMissingPaths,
+  fixedPaths,
+  readBaseline,
+  readBaselineValues,
+  type TraceBaseline,
+} from "../baseline/baseline.ts"
 import { inferBaseline } from "../migrations/trace/early-config.ts"
 import {
   listProfileOverrides,
@@ -25,15 +34,6 @@ import { resolveProfile } from "../spec/profiles.ts"
 import { type Guess, type ResolvedCluster, resolveCluster } from "../spec/resolve-cluster.ts"
 import type { System } from "../spec/system.ts"
 import { formatName } from "../stored/formats.ts"
-import {
-  addedKeys,
-  fillDefaults,
-  findMissingPaths,
-  fixedPaths,
-  readBaseline,
-  readBaselineValues,
-  type TraceBaseline,
-} from "./baseline.ts"
 import { type BaselineName, baselineNames, type TraceData } from "./trace.ts"
 
 /** How the `config` of a trace is read: on a baseline, or without one as in a scenario. */

@@ -9,7 +9,7 @@ import { cached } from "../../support/collections.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { checkDocument } from "../../support/validate.ts"
 import { parseFile } from "../../support/yaml/document.ts"
-import { fillDefaults, readBaselineValues } from "./baseline.ts"
+import { fillDefaults, readBaselineValues } from "../baseline/baseline.ts"
 import { listShippedTraces } from "./find-trace.ts"
 import { newestBaseline, traceSchema } from "./trace.ts"
 

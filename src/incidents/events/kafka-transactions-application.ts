@@ -4,7 +4,7 @@
 import { noBroker, replicaName } from "../../model/broker/index.ts"
 import { offsetsLog, type TxnLogEntries } from "../../model/transactions/entries.ts"
 import { isIdle, isSubscribed } from "../../model/transactions/group/membership.ts"
-import { hasPendingOffset } from "../../model/transactions/group/offsets-log.ts"
+import { hasPendingOffset } from "../../model/transactions/offsets/offsets-log.ts"
 import { producerCall } from "../../model/transactions/transactions.ts"
 import type { KafkaDraft, KafkaWord } from "./kafka-arguments.ts"
 import { endTransaction, offerFields, takeOrExplain } from "./kafka-transactions.ts"

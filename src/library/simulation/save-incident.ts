@@ -2,11 +2,11 @@
 // it keeps its meaning under later defaults.
 
 import { isObject, sameData } from "../../engine/data.ts"
+import { type ConfigValues, toStoredForm } from "../../formats/baseline/baseline.ts"
 import { replacedRules } from "../../formats/spec/extension.ts"
 import { listUnused } from "../../formats/spec/given-settings.ts"
 import { withValue } from "../../formats/spec/profiled-config.ts"
 import { formatName } from "../../formats/stored/formats.ts"
-import { type ConfigValues, toStoredForm } from "../../formats/trace/baseline.ts"
 import { replayArguments } from "../../formats/trace/module.ts"
 import { saveInFolder } from "../../formats/trace/write.ts"
 import type { IncidentPlan } from "../../incidents/plan/plan.ts"

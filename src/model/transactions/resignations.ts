@@ -2,7 +2,7 @@ import type { Draft } from "immer"
 import type { BrokerId, PartitionName } from "../broker/ids.ts"
 import { retry } from "./calls.ts"
 import { transactionLog } from "./entries.ts"
-import { outlivesLeadership } from "./group/responses.ts"
+import { outlivesLeadership } from "./offsets/responses.ts"
 import type { TransactionalState } from "./state.ts"
 import type { TransactionSetup } from "./transactions.ts"
 

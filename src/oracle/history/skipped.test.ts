@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest"
 import { does, fetched, final, wrote } from "../../../test/helpers/histories/kafka-lines.ts"
 import { temporaryFile } from "../../../test/helpers/temporary-file.ts"
+import { historyInFile } from "./history-file.ts"
 import { judgeHistory } from "./judge-history.ts"
 import { type History, historyOf } from "./read/history.ts"
-import { historyInFile } from "./read/history-file.ts"
 
 /** The verdict, or for an undecided history its first doubt. */
 function outcomeOf(history: History): string {

@@ -1,9 +1,9 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { packageRoot } from "../../support/package-root.ts"
+import { historyInFile } from "./history-file.ts"
 import { createTimeline, judgeHistory } from "./judge-history.ts"
 import { historyOf } from "./read/history.ts"
-import { historyInFile } from "./read/history-file.ts"
 
 test("a history is a bar for each operation, with what was noted between them", () => {
   const history = historyInFile(join(packageRoot, "examples/lost-record.ndjson"))

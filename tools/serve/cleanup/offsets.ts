@@ -2,7 +2,7 @@
 
 import { mayExpire } from "../../../src/model/groups/coordinator/deletion.ts"
 import type { GroupMetadata } from "../../../src/model/groups/coordinator/group.ts"
-import { storedIn } from "../../../src/model/transactions/group/offset-store.ts"
+import { storedIn } from "../../../src/model/transactions/offsets/offset-store.ts"
 import { consumerCodec } from "../consumer-codec.ts"
 import type { ClusterServer } from "../server.ts"
 

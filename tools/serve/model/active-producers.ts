@@ -4,8 +4,8 @@
  */
 import type { Draft } from "immer"
 import { sequenceModulus } from "../../../src/model/broker/decisions/producer-state.ts"
-import { findFirstKept } from "../../../src/model/broker/replica/sparse-log.ts"
 import type { DeletedBatch, Replica } from "../../../src/model/broker/replica/state.ts"
+import { findFirstKept } from "../../../src/model/broker/sparse-log.ts"
 import { isWritten, type TxnLogContent, type TxnMarker } from "../../../src/model/transactions/entries.ts"
 
 /** What an operator can see of a producer at one replica. −1 stands for none. */

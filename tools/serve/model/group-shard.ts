@@ -23,8 +23,8 @@ import {
   runOperation,
 } from "../../../src/model/groups/coordinator/runtime.ts"
 import { offsetsLog } from "../../../src/model/transactions/entries.ts"
-import { storedIn } from "../../../src/model/transactions/group/offset-store.ts"
 import type { LeaderLog } from "../../../src/model/transactions/logs.ts"
+import { storedIn } from "../../../src/model/transactions/offsets/offset-store.ts"
 import type { TransactionError } from "../../../src/model/transactions/requests.ts"
 import type { ServedModel } from "./cluster.ts"
 

@@ -1,7 +1,7 @@
 import type { Kafka } from "../../../src/model/broker/config.ts"
 import { isGap } from "../../../src/model/broker/replica/gaps.ts"
-import { findFirstKept } from "../../../src/model/broker/replica/sparse-log.ts"
 import type { Replica } from "../../../src/model/broker/replica/state.ts"
+import { findFirstKept } from "../../../src/model/broker/sparse-log.ts"
 import { isWritten, type TxnLogEntries } from "../../../src/model/transactions/entries.ts"
 
 export interface AbortedTransaction {

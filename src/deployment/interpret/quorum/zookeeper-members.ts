@@ -8,7 +8,7 @@ import { joinTruncated } from "../../../support/nearest.ts"
 import { truncateLine } from "../../../support/text.ts"
 import { type ConfiguredProcess, type InputSetting, locationOf } from "../../files/setting.ts"
 import { parseAddress, peersOf, serverLines } from "../addresses.ts"
-import { findRejectedSetting } from "../validation/rejected-settings.ts"
+import { findRejectedSetting } from "../startup/rejected-settings.ts"
 import { numberIn, serverIds, settingOf } from "../values.ts"
 import {
   isApart,

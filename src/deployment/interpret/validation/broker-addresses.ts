@@ -7,9 +7,9 @@ import { idsOf } from "../parts.ts"
 import { checkLink } from "../quorum/links.ts"
 import { isLoopback, type QuorumMember } from "../quorum/member.ts"
 import { findAnchor, spellSetting } from "../spelling.ts"
+import { advertisedOf, interBrokerNameOf, listenersOf } from "../startup/listener-rules.ts"
+import { type RejectedSetting, viewStartup } from "../startup/rejected-settings.ts"
 import { rolesOf, settingOf } from "../values.ts"
-import { advertisedOf, interBrokerNameOf, listenersOf } from "./listener-rules.ts"
-import { type RejectedSetting, viewStartup } from "./rejected-settings.ts"
 
 /** A broker with the listener for other brokers, if the files show it. With an empty host it advertises its own name. */
 function describeBroker(process: ConfiguredProcess) {

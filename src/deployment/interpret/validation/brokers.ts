@@ -9,10 +9,10 @@ import type { Interpretation } from "../interpretation.ts"
 import { sharedProcesses } from "../nodes.ts"
 import { type ClusterParts, isRunning } from "../parts.ts"
 import { findAnchor, spellSetting } from "../spelling.ts"
+import { findRejectedSetting, type RejectedSetting } from "../startup/rejected-settings.ts"
 import { settingOf } from "../values.ts"
 import { checkAddresses } from "./broker-addresses.ts"
 import { checkConnections } from "./connections.ts"
-import { findRejectedSetting, type RejectedSetting } from "./rejected-settings.ts"
 
 /** A certain mistake fails the cluster. Any other prevents a ✓. A cluster that a tool has shown does run. */
 export function checkBrokers(parts: ClusterParts, interpretation: Interpretation): void {

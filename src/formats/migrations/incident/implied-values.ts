@@ -2,9 +2,9 @@
 // are closed, so they share no code with today's.
 
 import { partAt } from "../../../support/validate.ts"
+import type { ConfigValues } from "../../baseline/baseline.ts"
 import type { SettingFacts } from "../../spec/system.ts"
 import { compareVersions } from "../../spec/versions.ts"
-import type { ConfigValues } from "../../trace/baseline.ts"
 
 const ofApplication = ["process-input", "poll-input", "abort-input", "rebalance", "time-out-offset-commit"]
 

@@ -6,7 +6,7 @@
  * The entry of an idempotent producer has its numbers in `producer`, and that of a transaction has them in `content`. A
  * batch takes one entry for each record, and `offsetDelta` is the entry's position in its batch.
  */
-import { findFirstKept } from "../replica/sparse-log.ts"
+import { findFirstKept } from "../sparse-log.ts"
 import type { DeletedBatch, ReplicaLogEntry } from "../state.ts"
 
 /** How many batches of each producer a broker remembers, to recognise a retry (ProducerStateEntry.NUM_BATCHES_TO_RETAIN). */

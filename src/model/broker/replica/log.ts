@@ -11,8 +11,8 @@ import type { BrokerBehaviour } from "../config.ts"
 import { endOffsetForEpoch, epochsBefore, epochsFrom, epochsWith, recoverEpochs } from "../decisions/leader-epochs.ts"
 import { keepLastBatches } from "../decisions/producer-state.ts"
 import type { EpochEndOffset } from "../messages.ts"
+import { newSparseLog } from "../sparse-log.ts"
 import type { Replica, ReplicaLogEntry } from "../state.ts"
-import { newSparseLog } from "./sparse-log.ts"
 
 type SnapshotRules = Pick<BrokerBehaviour, "producerSnapshot" | "snapshotBatches" | "producer" | "pipelining">
 

@@ -1,6 +1,6 @@
 import type { PartitionName, TopicName } from "../../broker/ids.ts"
 import { indexOf, partitionName, topicOf } from "../../broker/names.ts"
-import { type OffsetStore, storedIn } from "../../transactions/group/offset-store.ts"
+import { type OffsetStore, storedIn } from "../../transactions/offsets/offset-store.ts"
 import {
   type ClassicGroupMetadata,
   type ConsumerGroupMetadata,

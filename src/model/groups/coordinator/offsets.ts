@@ -1,5 +1,5 @@
 import type { PartitionName } from "../../broker/ids.ts"
-import { type OffsetStore, unstableIn } from "../../transactions/group/offset-store.ts"
+import { type OffsetStore, unstableIn } from "../../transactions/offsets/offset-store.ts"
 import type { CoordinatorRules } from "./behaviour.ts"
 import {
   type ClassicGroupMetadata,

@@ -1,4 +1,4 @@
-import type { OffsetStore } from "../../transactions/group/offset-store.ts"
+import type { OffsetStore } from "../../transactions/offsets/offset-store.ts"
 import type { CoordinatorRules } from "./behaviour.ts"
 import { groupState, type MemberIdentity } from "./group.ts"
 import type { GroupOperation } from "./operation.ts"

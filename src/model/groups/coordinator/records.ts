@@ -14,7 +14,7 @@ import {
   withMarker,
   withPending,
   withTombstones,
-} from "../../transactions/group/offset-store.ts"
+} from "../../transactions/offsets/offset-store.ts"
 import type { CoordinatorRules } from "./behaviour.ts"
 import { storesAllAssignors } from "./classic.variants.ts"
 import {

@@ -3,7 +3,7 @@
  * inputs are expired timers and the follow-up work that is due when a record has been committed.
  */
 import type { PartitionName, TopicName } from "../../broker/ids.ts"
-import type { CommitsByPartition } from "../../transactions/group/offset-store.ts"
+import type { CommitsByPartition } from "../../transactions/offsets/offset-store.ts"
 import type { BaseMember, ConnectionId, MemberIdentity, MemberProtocol } from "./group.ts"
 
 interface Versioned {

@@ -2,11 +2,11 @@ import type { Summary } from "../../../engine/index.ts"
 import { selectWhere } from "../../timeline-parts.ts"
 import { producerEpochMax } from "../config.ts"
 import { transactionLog } from "../entries.ts"
-import { summariseGroup } from "../group/descriptions.ts"
 import type { LeaderLog } from "../logs.ts"
 import type { TransactionalView, TxnProducer } from "../state.ts"
 import type { TransactionSetup } from "../transactions.ts"
 import { protocolInUse } from "../versions.ts"
+import { summariseGroup } from "./group.ts"
 import { contentsOf, formatEntry, formatShortIdentity, newestLog, partitionLane } from "./names.ts"
 
 const hasFewEpochs = ({ rules }: TransactionSetup): boolean => rules.maxEpoch < producerEpochMax

@@ -1,6 +1,6 @@
 import type { Where } from "../../../engine/index.ts"
 import { fillTemplate, joinWithAnd } from "../../timeline-parts.ts"
-import { groupViolationTemplates } from "../group/descriptions.ts"
+import { groupViolationTemplates } from "./group.ts"
 
 /** Sentences for `where`, by the name of the property and its `what`, or by the name alone. */
 const violationTemplates: Readonly<Record<string, string>> = {

@@ -2,12 +2,12 @@ import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
 import { type CallArrival, callOf, isInFlight, listArrivals } from "../calls.ts"
 import { offsetsLog } from "../entries.ts"
+import { committedOffset, hasPendingOffset } from "../offsets/offsets-log.ts"
+import { validateGroupOffset } from "../offsets/responses.ts"
 import { awaitCommit, respond } from "../responses.ts"
 import type { CallName, TransactionalState } from "../state.ts"
 import { producerCall, type TransactionSetup } from "../transactions.ts"
 import { contacts, isIdle, type MemberAndCoordinator } from "./membership.ts"
-import { committedOffset, hasPendingOffset } from "./offsets-log.ts"
-import { validateGroupOffset } from "./responses.ts"
 
 /**
  * What the group coordinator does outside transactions. Like any leader, it responds to a write once that is committed.

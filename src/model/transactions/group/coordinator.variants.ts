@@ -1,11 +1,11 @@
 import { type Action, action } from "../../../engine/model.ts"
 import { type CallArrival, listArrivals, retry } from "../calls.ts"
 import { offsetsLog } from "../entries.ts"
+import { offsetIn } from "../offsets/responses.ts"
 import { success } from "../requests.ts"
 import { respond } from "../responses.ts"
 import type { CallName, TransactionalState, TransactionalView } from "../state.ts"
 import type { TransactionSetup } from "../transactions.ts"
-import { offsetIn } from "./responses.ts"
 
 /** KAFKA-20634: a coordinator whose broker has become a follower keeps its waiting commits until it is unloaded. */
 export function deposedCoordinatorActions(transactions: TransactionSetup): readonly Action<TransactionalState>[] {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest"
 import { TransactionRun } from "../../../../test/helpers/clusters/transactions.ts"
 import { offsetsLog } from "../entries.ts"
-import { committedOffset, hasPendingOffset } from "./offsets-log.ts"
+import { committedOffset, hasPendingOffset } from "../offsets/offsets-log.ts"
 
 const producers = [{ transactionalId: "a" }, { transactionalId: "b" }]
 const start = (application: string, rules = {}) =>

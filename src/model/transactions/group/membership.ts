@@ -8,11 +8,11 @@ import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
 import type { BrokerId } from "../../broker/ids.ts"
 import { type InputAssignment, offsetsLog } from "../entries.ts"
+import { findAssignment } from "../offsets/offsets-log.ts"
+import { noteCoordinator } from "../offsets/responses.ts"
 import type { ProducerNumber } from "../requests.ts"
 import type { TransactionalState, TransactionalView } from "../state.ts"
 import { producerCall, type TransactionSetup } from "../transactions.ts"
-import { findAssignment } from "./offsets-log.ts"
-import { noteCoordinator } from "./responses.ts"
 import { unassigned } from "./state.ts"
 
 /** A member, and the broker that it treats as the group coordinator. */

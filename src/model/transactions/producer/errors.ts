@@ -1,7 +1,7 @@
 import type { Draft } from "immer"
 import type { TransactionRules } from "../config.ts"
-import { isMemberError } from "../group/responses.ts"
 import { noteError } from "../history.ts"
+import { isMemberError } from "../offsets/responses.ts"
 import type { CoordinatorRequest, ProducerNumber, TransactionError, TxnProduce } from "../requests.ts"
 import type { TransactionalState, TransactionalView, TxnCall, TxnProducer } from "../state.ts"
 import type { TransactionSetup } from "../transactions.ts"

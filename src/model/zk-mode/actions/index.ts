@@ -9,7 +9,6 @@ import { type Budgets, withFollowUpSteps } from "../../budgets.ts"
 import type { EnsembleSetup } from "../../zookeeper/index.ts"
 import type { ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
-import { zooKeeperClientActions } from "../zookeeper-client/actions.ts"
 import { lostSessionActions } from "../zookeeper-client/lost-sessions.ts"
 import { administrationActions } from "./administration/index.ts"
 import { controlledShutdownActions } from "./brokers/controlled-shutdown.ts"
@@ -24,6 +23,7 @@ import { failControllerEvent, failReassignment } from "./controller/failed-event
 import { failToCreateLog } from "./controller/failed-log-creation.ts"
 import { beginLogCreation } from "./controller/slow-log-creation.ts"
 import { deleteControllerNode } from "./operator.ts"
+import { zooKeeperClientActions } from "./zookeeper-client.ts"
 
 /** Everything that can happen to brokers and clients. */
 export const kafkaActions = (kafka: ZkKafka, ensemble: EnsembleSetup, budgets: Budgets): Action<ClusterState>[] => [

@@ -4,7 +4,7 @@ import type { ZkResult } from "../../zookeeper/index.ts"
 import type { ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
-import { requestIfPossible } from "../zookeeper-client/purpose.ts"
+import { requestIfPossible } from "../zookeeper-purpose.ts"
 import { sendTask } from "./event-queue.ts"
 
 /** Before KAFKA-2437 a replaced controller continued, and stood for election once the other was gone. */

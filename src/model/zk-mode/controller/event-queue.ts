@@ -9,7 +9,7 @@ import type { BrokerId } from "../../broker/state.ts"
 import { canRequest, request } from "../../zookeeper/index.ts"
 import type { ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
-import type { ZooKeeperPurpose } from "../zookeeper-client/purpose.ts"
+import type { ZooKeeperPurpose } from "../zookeeper-purpose.ts"
 import type { ControllerEvent, ControllerTask, FailingPoint } from "./state.ts"
 import { buildOperations } from "./zookeeper-operations.ts"
 

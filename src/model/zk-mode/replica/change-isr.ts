@@ -6,7 +6,7 @@ import type { BrokerId, Leadership, PartitionName } from "../../broker/state.ts"
 import { canRequest } from "../../zookeeper/index.ts"
 import type { ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
-import type { ZooKeeperPurpose } from "../zookeeper-client/purpose.ts"
+import type { ZooKeeperPurpose } from "../zookeeper-purpose.ts"
 import { submitIsrChange } from "./alter-partition-manager.ts"
 import { writeIsr, writesIsrItself } from "./isr-in-zookeeper.ts"
 

@@ -7,7 +7,7 @@ import { request, type ZkResult } from "../../zookeeper/index.ts"
 import type { ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
-import type { ZooKeeperPurpose } from "../zookeeper-client/purpose.ts"
+import type { ZooKeeperPurpose } from "../zookeeper-purpose.ts"
 
 /**
  * Before KIP-497 a leader wrote a new ISR to ZooKeeper itself. The write is conditional on the version that the leader

@@ -8,7 +8,7 @@ import type { BrokerId, TopicName } from "../../broker/state.ts"
 import { request, type ZkOperation } from "../../zookeeper/index.ts"
 import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
-import type { ZooKeeperPurpose } from "./purpose.ts"
+import type { ZooKeeperPurpose } from "../zookeeper-purpose.ts"
 
 /** Sends `writes`, and then the notification that the settings of a topic have changed. */
 export function notifyOfConfigChange(

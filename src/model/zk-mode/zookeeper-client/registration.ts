@@ -21,8 +21,8 @@ import { refreshLogSettings } from "../replica/log-settings.ts"
 import type { ClusterState } from "../state.ts"
 import { firstControllerEpoch, topLevelNodes } from "../top-level-nodes.ts"
 import { allowsUncleanElection, type StoredSettings } from "../topic-settings.ts"
+import type { ZooKeeperPurpose } from "../zookeeper-purpose.ts"
 import { repeatLostNotifications } from "./config-notifications.ts"
-import type { ZooKeeperPurpose } from "./purpose.ts"
 import {
   adoptsAnyNode,
   delaysUncleanElection,

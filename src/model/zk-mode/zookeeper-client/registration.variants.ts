@@ -4,7 +4,7 @@ import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import type { ZkKafka } from "../kafka.ts"
 import { writeIsr, writesIsrItself } from "../replica/isr-in-zookeeper.ts"
 import type { ClusterState } from "../state.ts"
-import type { ZooKeeperPurpose } from "./purpose.ts"
+import type { ZooKeeperPurpose } from "../zookeeper-purpose.ts"
 
 /** Before KAFKA-992 a broker took the existing node for its registration, even if an earlier process had left it. */
 export const adoptsAnyNode = ({ behaviour }: ZkKafka): boolean => behaviour.formerRegistration === "counted"

@@ -1,7 +1,7 @@
 import { drop } from "../../network/channels.ts"
 import type { ProcessName } from "../../network/state.ts"
-import { abandonRequests } from "../peer/abandon-requests.ts"
 import { serverProcess, type ZooKeeperDraft } from "../state.ts"
+import { abandonRequests } from "./abandon-requests.ts"
 
 /** A server closes a client's connection. The client's messages on their way are lost. */
 export function closeClientConnection(draft: ZooKeeperDraft, id: number, name: ProcessName): void {

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterAll, expect, test } from "vitest"
+import { type HistoryFormat, historyInFile } from "../history-file.ts"
 import { judgeHistory } from "../judge-history.ts"
-import { type HistoryFormat, historyInFile } from "../read/history-file.ts"
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-jepsen-"))
 afterAll(() => rmSync(folder, { recursive: true }))

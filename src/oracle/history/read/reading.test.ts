@@ -4,8 +4,8 @@ import { join } from "node:path"
 import { gzipSync } from "node:zlib"
 import { afterAll, expect, test } from "vitest"
 import { packageRoot } from "../../../support/package-root.ts"
+import { historyInFile } from "../history-file.ts"
 import { judgeHistory } from "../judge-history.ts"
-import { historyInFile } from "./history-file.ts"
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-history-"))
 afterAll(() => rmSync(folder, { recursive: true }))

@@ -6,9 +6,9 @@ import { type EnsembleSetup, writeThroughLeader } from "../../../zookeeper/index
 import { assignmentIn } from "../../controller/assignments.ts"
 import type { ReassignmentTargets, StoredTopic } from "../../controller/state.ts"
 import type { ZkKafka } from "../../kafka.ts"
+import { leaderTree } from "../../leader-tree.ts"
 import { paths } from "../../paths.ts"
 import type { ClusterState } from "../../state.ts"
-import { leaderTree } from "../leader-tree.ts"
 import { applyMove, listMoves, type ReplicaMove } from "./reassignment.ts"
 
 type Request = ReplicaMove & { readonly partition: PartitionName }

@@ -6,7 +6,7 @@ import type { BrokerId } from "../../../broker/state.ts"
 import { canRequest, request, type ZkOperation } from "../../../zookeeper/index.ts"
 import type { ZkController } from "../../controller/state.ts"
 import type { ClusterState } from "../../state.ts"
-import type { ZooKeeperPurpose } from "../../zookeeper-client/purpose.ts"
+import type { ZooKeeperPurpose } from "../../zookeeper-purpose.ts"
 
 /** The controller of a broker, if that broker believes that it is the controller and can send requests to ZooKeeper. */
 export const servingController = (state: Visible<ClusterState>, broker: BrokerId) =>

@@ -30,9 +30,9 @@ import { checksVersionOfTopic } from "../../controller/read-results.ts"
 import type { StoredTopic } from "../../controller/state.ts"
 import { fenceWrites } from "../../controller/zookeeper-operations.ts"
 import type { ZkBehaviour, ZkKafka } from "../../kafka.ts"
+import { leaderTree } from "../../leader-tree.ts"
 import { paths } from "../../paths.ts"
 import type { ClusterState } from "../../state.ts"
-import { leaderTree } from "../leader-tree.ts"
 import { servingController, writeToZooKeeper } from "./serving-controller.ts"
 
 /**

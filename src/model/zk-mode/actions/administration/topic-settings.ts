@@ -2,11 +2,11 @@ import type { Draft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
 import type { BrokerId, TopicName } from "../../../broker/state.ts"
 import type { ZkKafka } from "../../kafka.ts"
+import { leaderTree } from "../../leader-tree.ts"
 import { paths } from "../../paths.ts"
 import type { ClusterState } from "../../state.ts"
 import { allowsUncleanElection, type StoredSettings } from "../../topic-settings.ts"
 import { notifyOfConfigChange } from "../../zookeeper-client/config-notifications.ts"
-import { leaderTree } from "../leader-tree.ts"
 import { servingController } from "./serving-controller.ts"
 
 /** Replaces all settings of a topic, as AlterConfigs does, and notifies the brokers. */

@@ -5,10 +5,10 @@ import { brokerProcess, replicaName, topicOf } from "../../../broker/names.ts"
 import { peekMessage } from "../../../network/channels.ts"
 import { canRequest } from "../../../zookeeper/index.ts"
 import type { ZkKafka } from "../../kafka.ts"
+import { leaderTree } from "../../leader-tree.ts"
 import { paths } from "../../paths.ts"
 import type { ClusterState } from "../../state.ts"
 import type { StoredSettings } from "../../topic-settings.ts"
-import { leaderTree } from "../leader-tree.ts"
 
 /**
  * A broker reads the settings for a new log. The log exists only once it has handled the rest of LeaderAndIsr

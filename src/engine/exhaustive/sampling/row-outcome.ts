@@ -1,13 +1,13 @@
 // Collects all that the memos say about one row, so that it can be compared with plain execution (compare-row.ts) or
 // with a symmetric row (compare-image.ts).
 
-import { listTransitions, rowAfter } from "../exhaustive/parts/path.ts"
-import { listMembers } from "../leads-to-members.ts"
-import { afterAt, beforeAt, newRowStateChecker, newRowStepChecker, stepAt } from "../memo/checkers.ts"
-import type { QueryMemo } from "../memo/query-memo.ts"
-import type { RowModel } from "../memo/row-model.ts"
-import type { EnabledStep } from "../model.ts"
-import { type Always, always, type Property } from "../property.ts"
+import { listMembers } from "../../leads-to-members.ts"
+import { afterAt, beforeAt, newRowStateChecker, newRowStepChecker, stepAt } from "../../memo/checkers.ts"
+import type { QueryMemo } from "../../memo/query-memo.ts"
+import type { RowModel } from "../../memo/row-model.ts"
+import type { EnabledStep } from "../../model.ts"
+import { type Always, always, type Property } from "../../property.ts"
+import { listTransitions, rowAfter } from "../parts/path.ts"
 
 /**
  * Everything that an engine finds in one row. `findings` are the indices of the properties that are violated, or of the

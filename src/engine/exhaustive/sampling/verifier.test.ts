@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest"
-import type { QuorateError } from "../../support/errors.ts"
-import { exhaustive } from "../exhaustive/exhaustive.ts"
-import { type ActionDefinition, action, type Model } from "../model.ts"
-import { afterHealing, always, alwaysNext, type Property, sometimes } from "../property.ts"
+import type { QuorateError } from "../../../support/errors.ts"
+import { type ActionDefinition, action, type Model } from "../../model.ts"
+import { afterHealing, always, alwaysNext, type Property, sometimes } from "../../property.ts"
+import { exhaustive } from "../exhaustive.ts"
 
 type Entries = Readonly<Record<string, unknown>>
 

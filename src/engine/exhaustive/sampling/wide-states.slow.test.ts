@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { action, always, exhaustive } from "../index.ts"
-import { withInitialStates } from "../initial-states.ts"
+import { action, always, exhaustive } from "../../index.ts"
+import { withInitialStates } from "../../initial-states.ts"
 
 type Message = { to: string }
 type State = { network: Message[]; token: number }

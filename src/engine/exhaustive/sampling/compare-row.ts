@@ -1,14 +1,14 @@
 // Tests the memos on one state: the enabled steps, the successors and the property results of its row must equal those
 // of plain execution. A difference means that the model's code depends on something besides the values in the state.
 
-import { QuorateError } from "../../support/errors.ts"
-import { isOutside } from "../constraint.ts"
-import { isObject, sameData } from "../data.ts"
-import type { RowModel } from "../memo/row-model.ts"
-import type { EnabledStep } from "../model.ts"
-import type { Always } from "../property.ts"
-import { isViolatedOrReached, locateViolation } from "../property-checker.ts"
-import { enabledSteps, take } from "../walk.ts"
+import { QuorateError } from "../../../support/errors.ts"
+import { isOutside } from "../../constraint.ts"
+import { isObject, sameData } from "../../data.ts"
+import type { RowModel } from "../../memo/row-model.ts"
+import type { EnabledStep } from "../../model.ts"
+import type { Always } from "../../property.ts"
+import { isViolatedOrReached, locateViolation } from "../../property-checker.ts"
+import { enabledSteps, take } from "../../walk.ts"
 import type { RowOutcome } from "./row-outcome.ts"
 
 /** A plain state, and the row that stands for it. */

@@ -1,13 +1,13 @@
 // Tests a model's declared symmetry on one state. An image is that state with its members permuted, such as brokers 1
 // and 2 swapped. If the two behave differently, symmetry reduction would hide states, and a pass would be wrong.
 
-import { groupBy } from "../../support/collections.ts"
-import { QuorateError } from "../../support/errors.ts"
-import type { Canonicaliser } from "../exhaustive/parts/canon.ts"
-import { canonicaliseRow, isSameRow } from "../exhaustive/parts/path.ts"
-import { withCapacity } from "../memo/row-capacity.ts"
-import type { RowModel } from "../memo/row-model.ts"
-import type { Always } from "../property.ts"
+import { groupBy } from "../../../support/collections.ts"
+import { QuorateError } from "../../../support/errors.ts"
+import { withCapacity } from "../../memo/row-capacity.ts"
+import type { RowModel } from "../../memo/row-model.ts"
+import type { Always } from "../../property.ts"
+import type { Canonicaliser } from "../parts/canon.ts"
+import { canonicaliseRow, isSameRow } from "../parts/path.ts"
 import type { RowOutcome, RowTransition } from "./row-outcome.ts"
 
 /**

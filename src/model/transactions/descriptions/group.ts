@@ -1,13 +1,13 @@
 import type { Happening } from "../../../engine/index.ts"
 import { noBroker } from "../../broker/ids.ts"
 import { type ActionDescriptions, selectWhere } from "../../timeline-parts.ts"
-import { describeEntry, leaderName } from "../descriptions/names.ts"
-import { findAppended, type TxnStepContext } from "../descriptions/step-context.ts"
 import { offsetsLog } from "../entries.ts"
+import { isSubscribed } from "../group/membership.ts"
+import { committedOffset } from "../offsets/offsets-log.ts"
 import type { TransactionalState, TransactionalView } from "../state.ts"
 import { isLateCall, type TransactionSetup } from "../transactions.ts"
-import { isSubscribed } from "./membership.ts"
-import { committedOffset } from "./offsets-log.ts"
+import { describeEntry, leaderName } from "./names.ts"
+import { findAppended, type TxnStepContext } from "./step-context.ts"
 
 const consumer = "consumer {member}"
 

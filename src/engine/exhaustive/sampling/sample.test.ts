@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
-import { mailboxes } from "../../../test/helpers/toys/mailboxes.ts"
-import { assertModel, exhaustive, explore } from "../../library/checks.ts"
-import { action, always, type Model, type Property, type Symmetry } from "../index.ts"
+import { mailboxes } from "../../../../test/helpers/toys/mailboxes.ts"
+import { assertModel, exhaustive, explore } from "../../../library/checks.ts"
+import { action, always, type Model, type Property, type Symmetry } from "../../index.ts"
 
 const names = ["a", "b"]
 

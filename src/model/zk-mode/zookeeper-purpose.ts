@@ -1,8 +1,8 @@
 import type { Draft } from "immer"
-import { brokerProcess } from "../../broker/names.ts"
-import type { BrokerId, PartitionName, TopicName } from "../../broker/state.ts"
-import { canRequest, request, type ZkOperation } from "../../zookeeper/index.ts"
-import type { ClusterState } from "../state.ts"
+import { brokerProcess } from "../broker/names.ts"
+import type { BrokerId, PartitionName, TopicName } from "../broker/state.ts"
+import { canRequest, request, type ZkOperation } from "../zookeeper/index.ts"
+import type { ClusterState } from "./state.ts"
 
 /** Why a broker sent a request to ZooKeeper. The broker needs it to handle the response. */
 export type ZooKeeperPurpose =

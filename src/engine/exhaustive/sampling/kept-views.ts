@@ -1,16 +1,16 @@
 // A model with `components` gets the same views in every state. Code that remembers an answer by such a view, as with a WeakMap,
 // gives that answer in other states too. It shows in that it reads less of a view that it has met before than of a new one.
 
-import { QuorateError } from "../../support/errors.ts"
-import type { ComponentValues } from "../memo/catalogue.ts"
-import { newReadRecorder } from "../memo/read-recorder.ts"
-import type { RowModel } from "../memo/row-model.ts"
-import { oneState } from "../memo/row-reader.ts"
-import { newRowView } from "../memo/row-view.ts"
-import type { Always } from "../property.ts"
-import { locateViolation } from "../property-checker.ts"
-import { ViewLender } from "../view-lender.ts"
-import { listEnabledSteps } from "../walk.ts"
+import { QuorateError } from "../../../support/errors.ts"
+import type { ComponentValues } from "../../memo/catalogue.ts"
+import { newReadRecorder } from "../../memo/read-recorder.ts"
+import type { RowModel } from "../../memo/row-model.ts"
+import { oneState } from "../../memo/row-reader.ts"
+import { newRowView } from "../../memo/row-view.ts"
+import type { Always } from "../../property.ts"
+import { locateViolation } from "../../property-checker.ts"
+import { ViewLender } from "../../view-lender.ts"
+import { listEnabledSteps } from "../../walk.ts"
 
 /** Makes a check that fails with BAD_MODEL, naming the place, where a guard or a property keeps a view of a row. */
 export function newKeptViewCheck<S extends object>(

@@ -2,14 +2,14 @@
 // came from that array. This finds such an effect by running it once more, with the drafts in its choice.
 
 import type { Draft } from "immer"
-import { QuorateError } from "../../support/errors.ts"
-import { isObject, sameData } from "../data.ts"
-import { draftNodeOf } from "../draft/draft-node.ts"
-import { applyEffect } from "../draft/index.ts"
-import type { EnabledStep, Model } from "../model.ts"
-import type { Violation } from "../report.ts"
-import { runEffect } from "../return-values.ts"
-import { followSteps } from "../walk.ts"
+import { QuorateError } from "../../../support/errors.ts"
+import { isObject, sameData } from "../../data.ts"
+import { draftNodeOf } from "../../draft/draft-node.ts"
+import { applyEffect } from "../../draft/index.ts"
+import type { EnabledStep, Model } from "../../model.ts"
+import type { Violation } from "../../report.ts"
+import { runEffect } from "../../return-values.ts"
+import { followSteps } from "../../walk.ts"
 
 /** Fails with BAD_MODEL where the effect of a step looks for its choice in the draft by identity. */
 export function checkChoiceIdentity<S extends object>(before: S, step: EnabledStep<S>, after: S): void {

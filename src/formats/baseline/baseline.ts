@@ -10,9 +10,9 @@ import { isObject, sameData } from "../../engine/data.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { checkDocument, partAt } from "../../support/validate.ts"
 import { readDocument } from "../../support/yaml/document.ts"
-import { addedInFormat1 } from "../migrations/trace/added-keys.ts"
 import { withValue } from "../spec/profiled-config.ts"
-import { type BaselineName, newestBaseline } from "./trace.ts"
+import { type BaselineName, newestBaseline } from "../trace/trace.ts"
+import { addedInFormat1 } from "./added-keys.ts"
 
 /** Values of a configuration by their dotted paths; `*` stands for any name. */
 export type ConfigValues = Readonly<Record<string, unknown>>

@@ -14,7 +14,6 @@ import {
   type ZkResult,
   type ZkWatchEvent,
 } from "../../zookeeper/index.ts"
-import { expandStoredTopic } from "../actions/administration/topic-expansion.ts"
 import { handleControllerDeletion } from "../controller/candidacy.ts"
 import {
   handleControllerLookup,
@@ -31,8 +30,7 @@ import type { ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
 import { handleIsrWrite } from "../replica/isr-in-zookeeper.ts"
 import type { ClusterState } from "../state.ts"
-import { keepLostNotifications } from "./config-notifications.ts"
-import type { ZooKeeperPurpose } from "./purpose.ts"
+import { keepLostNotifications } from "../zookeeper-client/config-notifications.ts"
 import {
   handleConnection,
   handleOwnerGone,
@@ -40,7 +38,9 @@ import {
   handleRegistrationOwner,
   handleTopicConfigs,
   readTopicConfigs,
-} from "./registration.ts"
+} from "../zookeeper-client/registration.ts"
+import type { ZooKeeperPurpose } from "../zookeeper-purpose.ts"
+import { expandStoredTopic } from "./administration/topic-expansion.ts"
 
 /** How brokers use ZooKeeper: they connect to any server, and handle its responses and watch events one at a time. */
 export function zooKeeperClientActions(kafka: ZkKafka, ensemble: EnsembleSetup): Action<ClusterState>[] {

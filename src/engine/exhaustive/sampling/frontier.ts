@@ -2,12 +2,12 @@
 // model's code can wrongly depend on the order of keys or on object identity, so equal states that differ in these are
 // all sampled.
 
-import { cached } from "../../support/collections.ts"
-import { isCanonical } from "../canonical.ts"
-import { isObject } from "../data.ts"
-import type { EnabledStep } from "../model.ts"
-import { newSeededChoice } from "../seeded-choice.ts"
-import { take } from "../walk.ts"
+import { cached } from "../../../support/collections.ts"
+import { isCanonical } from "../../canonical.ts"
+import { isObject } from "../../data.ts"
+import type { EnabledStep } from "../../model.ts"
+import { newSeededChoice } from "../../seeded-choice.ts"
+import { take } from "../../walk.ts"
 import { findPath } from "./choice-identity.ts"
 import type { StateWithRow } from "./compare-row.ts"
 

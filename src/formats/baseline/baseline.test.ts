@@ -3,8 +3,9 @@ import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { sameData, toCanonicalJson } from "../../engine/data.ts"
 import { collectDefaults, shapeOf } from "../../support/shape.ts"
-import { addedInFormat1 } from "../migrations/trace/added-keys.ts"
 import { isOptional } from "../spec/optional-part.ts"
+import { newestBaseline } from "../trace/trace.ts"
+import { addedInFormat1 } from "./added-keys.ts"
 import {
   addedKeys,
   baselineFile,
@@ -14,7 +15,6 @@ import {
   readBaselineValues,
   toStoredForm,
 } from "./baseline.ts"
-import { newestBaseline } from "./trace.ts"
 
 describe.each(systems)("the baseline of $name", (system) => {
   const { name, config } = system

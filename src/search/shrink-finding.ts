@@ -2,20 +2,20 @@
 //
 // Invariant: a finding of no known bug never shrinks to one of a known bug. So it is shrunk with all fixes, or is blamed again.
 
-import { findSafetyViolation } from "../../engine/first-unsafe.ts"
-import { newPropertyChecker } from "../../engine/property-checker.ts"
-import { replacedRules } from "../../formats/spec/extension.ts"
-import { requireCluster, type SearchFinding, scenarioSpec } from "../clusters/build.ts"
-import { reproduceIn } from "../clusters/reproduce.ts"
-import type { SearchContext } from "../context.ts"
-import { blame } from "../known-bugs/blame.ts"
-import { listKnownBugs } from "../plan.ts"
-import type { NumberedFinding } from "../tally.ts"
-import { dropFixes, shrinkCluster, trimBudgets } from "./cluster.ts"
-import { dropEventsAndRetime } from "./fewer-events.ts"
-import { withShortHealing } from "./short-healing.ts"
-import { dropSteps, dropStepsPatiently, searchShorterSteps } from "./steps.ts"
-import { deliverPromptly, dropEventsInOrder, expandSubsteps } from "./timing.ts"
+import { findSafetyViolation } from "../engine/first-unsafe.ts"
+import { newPropertyChecker } from "../engine/property-checker.ts"
+import { replacedRules } from "../formats/spec/extension.ts"
+import { requireCluster, type SearchFinding, scenarioSpec } from "./clusters/build.ts"
+import { reproduceIn } from "./clusters/reproduce.ts"
+import type { SearchContext } from "./context.ts"
+import { blame } from "./known-bugs/blame.ts"
+import { listKnownBugs } from "./plan.ts"
+import { dropFixes, shrinkCluster, trimBudgets } from "./shrink/cluster.ts"
+import { dropEventsAndRetime } from "./shrink/fewer-events.ts"
+import { withShortHealing } from "./shrink/short-healing.ts"
+import { dropSteps, dropStepsPatiently, searchShorterSteps } from "./shrink/steps.ts"
+import { deliverPromptly, dropEventsInOrder, expandSubsteps } from "./shrink/timing.ts"
+import type { NumberedFinding } from "./tally.ts"
 
 type ShrinkPass = (context: SearchContext, found: SearchFinding) => SearchFinding
 

@@ -2,10 +2,10 @@
 
 import { truncateLine } from "../../../support/text.ts"
 import type { ConfiguredProcess, InputLocation } from "../../files/setting.ts"
+import { settingTypes } from "../../setting-types.ts"
 import { findAnchor, spellSetting } from "../spelling.ts"
 import { settingOf } from "../values.ts"
 import { listListenerRules } from "./listener-rules.ts"
-import { settingTypes } from "./setting-types.ts"
 import { isLiteral, type Rejection, StartupSettings } from "./startup-settings.ts"
 import { listValueRules } from "./value-rules.ts"
 

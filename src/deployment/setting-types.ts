@@ -1,5 +1,5 @@
-import { loadCatalogue, loadTable } from "../../kafka-settings/catalogue.ts"
-import { describeExpected, validateValue } from "../../kafka-settings/values.ts"
+import { loadCatalogue, loadTable } from "./kafka-settings/catalogue.ts"
+import { describeExpected, validateValue } from "./kafka-settings/values.ts"
 
 /** The values that a server accepts for a setting. */
 interface SettingType {

@@ -1,19 +1,19 @@
 // Opens a history file, and detects its layout from the start of its text: JSON or EDN, one list or a sequence of
 // events, and our format or Jepsen's. Later events are parsed only when the returned `History` is read.
 
-import { QuorateError } from "../../../support/errors.ts"
-import { checkOptionNames } from "../../../support/known-options.ts"
-import { edn, isEdn } from "../jepsen/edn.ts"
-import { importJepsenHistory } from "../jepsen/import.ts"
-import { isJepsenOperation } from "../jepsen/operation.ts"
-import { readEventList } from "./event-list.ts"
-import { readEventSequence } from "./event-sequence.ts"
-import { readFileText } from "./file-text.ts"
-import { type History, historyOfLines, historyWithEnd } from "./history.ts"
-import { json } from "./json.ts"
-import { HistorySyntaxError, ReadingStoppedError } from "./limits.ts"
-import type { HistorySyntax } from "./syntax.ts"
-import { slideWindow, splitLines } from "./text-window.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { checkOptionNames } from "../../support/known-options.ts"
+import { edn, isEdn } from "./jepsen/edn.ts"
+import { importJepsenHistory } from "./jepsen/import.ts"
+import { isJepsenOperation } from "./jepsen/operation.ts"
+import { readEventList } from "./read/event-list.ts"
+import { readEventSequence } from "./read/event-sequence.ts"
+import { readFileText } from "./read/file-text.ts"
+import { type History, historyOfLines, historyWithEnd } from "./read/history.ts"
+import { json } from "./read/json.ts"
+import { HistorySyntaxError, ReadingStoppedError } from "./read/limits.ts"
+import type { HistorySyntax } from "./read/syntax.ts"
+import { slideWindow, splitLines } from "./read/text-window.ts"
 
 /** Who wrote a history: a recorder in our own format, or Jepsen. */
 export const historyFormats = ["quorate", "jepsen"] as const

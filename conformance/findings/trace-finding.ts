@@ -5,7 +5,6 @@ import { packageRoot } from "../../src/support/package-root.ts"
 import { formatDeviationLines, formatExecutedMove } from "../../tools/real/cli/real-report.ts"
 import { retryIfDisturbed } from "../../tools/real/cluster/errors.ts"
 import type { RealClusterOptions } from "../../tools/real/cluster/settings.ts"
-import { ReproductionRunner } from "../../tools/real/pauses/plan-runner.ts"
 import {
   isObstacle,
   type PlannedMove,
@@ -14,6 +13,7 @@ import {
 } from "../../tools/real/reproduce/plan.ts"
 import { createPlan } from "../../tools/real/reproduce/planner.ts"
 import { type ReproductionResult, runPlan } from "../../tools/real/reproduce/run-plan.ts"
+import { ReproductionRunner } from "../../tools/real/runner/plan-runner.ts"
 import { HistoryRecorder } from "../../tools/wire/recorder/history.ts"
 import { fetchFrom } from "../../tools/wire/recorder/kafka/calls/logs.ts"
 import { KafkaClient } from "../../tools/wire/recorder/kafka/client.ts"

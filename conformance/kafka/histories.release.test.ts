@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
 import { historyOf } from "../../src/index.ts"
 import { checkResponses } from "../../src/oracle/history/judge-history.ts"
+import { pairOperations, succeeded } from "../../tools/test/concurrent/operations.ts"
 import {
   type KafkaLine as Line,
   listWrites,
   type RecordedKafkaOperation as Operation,
-} from "../../tools/test/concurrent/kafka/counts.ts"
-import { pairOperations, succeeded } from "../../tools/test/concurrent/operations.ts"
+} from "../../tools/test/kafka/concurrent/counts.ts"
 import { type RealHistoryRecorder, startRecorder } from "../recorder.ts"
 import { findMissingKinds, valuesOf } from "./operations.ts"
 

@@ -1,11 +1,11 @@
+import { pairOperations, succeeded } from "../../tools/test/concurrent/operations.ts"
 import {
   type KafkaLine,
   listReadPartitions,
   listTransactionOperations,
   listWrites,
   type RecordedKafkaOperation,
-} from "../../tools/test/concurrent/kafka/counts.ts"
-import { pairOperations, succeeded } from "../../tools/test/concurrent/operations.ts"
+} from "../../tools/test/kafka/concurrent/counts.ts"
 
 export const valuesOf = ({ value, values = [] }: KafkaLine): readonly string[] =>
   value === undefined ? values : [value]

@@ -1,6 +1,6 @@
 import type { ZooKeeperEnsemble } from "../../tools/real-servers/zookeeper-ensemble.ts"
 import { addressOf } from "../../tools/real-servers/zookeeper-server.ts"
-import { ZooKeeperWorkload } from "../../tools/test/concurrent/zookeeper/index.ts"
+import { ZooKeeperWorkload } from "../../tools/test/zookeeper/concurrent/index.ts"
 import { HistoryRecorder } from "../../tools/wire/recorder/history.ts"
 import { type HistoryPlan, recordPhase } from "../faults.ts"
 

@@ -14,7 +14,7 @@ import { judgeHistory } from "../../src/oracle/history/judge-history.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { partAt } from "../../src/support/validate.ts"
 import { readDocument } from "../../src/support/yaml/document.ts"
-import { readSaved } from "../../tools/chaos/options/saved.ts"
+import { readSaved } from "../../tools/chaos/cli/saved.ts"
 import { listFiles } from "../helpers/project-files.ts"
 import { fileIn, quorate, toyDemonstration, toyRoot } from "../helpers/toy-io.ts"
 

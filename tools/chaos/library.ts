@@ -18,8 +18,8 @@ import type { Application, ChaosReport, FaultPlan, FaultRun, PlanReport, WorstFa
 export async function testApplication(application: Application, options: ChaosOptions): Promise<ChaosReport> {
   // A program that tests no application does not load the wire layer.
   const [{ withClusterOption }, { createSetup }, { searchFaults }, { withSafeguards }] = await Promise.all([
-    import("./options/cluster.ts"),
-    import("./options/setup.ts"),
+    import("./setup/cluster.ts"),
+    import("./setup/setup.ts"),
     import("./search/check.ts"),
     import("./core/safeguards.ts"),
   ])
@@ -50,8 +50,8 @@ export async function runFaultPlan(
   options: ChaosOptions,
 ): Promise<FaultRun> {
   const [{ withClusterOption }, { createSetup }, { runSinglePlan }, { withSafeguards }] = await Promise.all([
-    import("./options/cluster.ts"),
-    import("./options/setup.ts"),
+    import("./setup/cluster.ts"),
+    import("./setup/setup.ts"),
     import("./search/check.ts"),
     import("./core/safeguards.ts"),
   ])

@@ -8,9 +8,9 @@ import type { StrictRule } from "../strict/core/rule.ts"
 import { kafkaModel } from "../strict/kafka/index.ts"
 import { zooKeeperModel } from "../strict/zookeeper/index.ts"
 import type { ServerUrl } from "../wire/url.ts"
-import { kafkaLiveProperties } from "./concurrent/kafka/properties.ts"
 import { concurrency, type LiveProperties, listLiveRules } from "./concurrent/properties.ts"
-import { zooKeeperLiveProperties } from "./concurrent/zookeeper/properties.ts"
+import { kafkaLiveProperties } from "./kafka/concurrent/properties.ts"
+import { zooKeeperLiveProperties } from "./zookeeper/concurrent/properties.ts"
 
 export type LiveSystem = ServerUrl["system"]
 

@@ -11,8 +11,8 @@ import { findIdCandidates } from "../../../tools/chaos/judge/fields.ts"
 import { computeRunState, type KafkaRunState, learnProfile } from "../../../tools/chaos/judge/run-state.ts"
 import { hasInputSource, type RunSpecification } from "../../../tools/chaos/judge/specification.ts"
 import { decideVerdict } from "../../../tools/chaos/judge/verdict.ts"
-import { createSetup } from "../../../tools/chaos/options/setup.ts"
 import type { ChaosOptions } from "../../../tools/chaos/options/types.ts"
+import { createSetup } from "../../../tools/chaos/setup/setup.ts"
 import type { FaultKind } from "../../../tools/chaos/types.ts"
 
 /* Event lists for the judge of `chaos`. Each topic has one partition. */

@@ -8,9 +8,9 @@ import { faultNames } from "../faults/table.ts"
 import { lockFaultNames } from "../locks/run/faults.ts"
 import { type NoteCallback, readRecords } from "../options/records/file.ts"
 import type { RecordSet } from "../options/records/topics.ts"
-import type { UncheckedChaosOptions } from "../options/saved.ts"
-import { expectations, restartPolicies } from "../options/schema.ts"
+import { expectations, restartPolicies } from "../setup/schema.ts"
 import type { ChaosValues } from "./flags.ts"
+import type { UncheckedChaosOptions } from "./saved.ts"
 
 /** The library's options for the flags that are set, except for the records. */
 export function parseOptions(values: ChaosValues, isForLocks = false, note?: NoteCallback): UncheckedChaosOptions {

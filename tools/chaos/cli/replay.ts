@@ -4,8 +4,8 @@ import { flagError } from "../../../src/support/option-error.ts"
 import { findSecretsInWords } from "../../../src/support/secrets/find.ts"
 import { formatList } from "../../../src/support/text.ts"
 import type { NoteCallback } from "../options/records/file.ts"
-import { readSaved, type UncheckedChaosOptions, unsavedOptions } from "../options/saved.ts"
 import { type ChaosValues, toFlagName } from "./flags.ts"
+import { readSaved, type UncheckedChaosOptions, unsavedOptions } from "./saved.ts"
 
 /* Reads the file of `--replay`, and builds the command that a report prints for replaying a failure. */
 

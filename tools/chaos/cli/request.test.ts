@@ -3,12 +3,12 @@ import { join } from "node:path"
 import { expect, test } from "vitest"
 import { chaosReportOf } from "../../../test/helpers/chaos/reports.ts"
 import { temporaryFile } from "../../../test/helpers/temporary-file.ts"
-import { serializeFailure } from "../options/saved.ts"
 import { formatChaosReport } from "../report-text.ts"
 import { chaosFlags, parseChaosArguments } from "./flags.ts"
 import { chaosHelp } from "./help.ts"
 import { parseOptions } from "./options.ts"
 import { parseChaosRequest } from "./request.ts"
+import { serializeFailure } from "./saved.ts"
 
 const optionsOf = (...flags: string[]) => parseOptions(parseChaosArguments(flags).values)
 const config = (text: string) => temporaryFile("chaos.yaml", text)

@@ -4,12 +4,12 @@ import { formatCommandLine } from "../../../src/support/command-line.ts"
 import { flagError, OptionError } from "../../../src/support/option-error.ts"
 import type { NoteCallback } from "../options/records/file.ts"
 import { assignToInputs } from "../options/records/topics.ts"
-import type { UncheckedChaosOptions } from "../options/saved.ts"
 import type { ChaosConfigFile } from "./config.ts"
 import { readConfigFile } from "./config.ts"
 import { type ChaosValues, chaosFlags, toFlagName } from "./flags.ts"
 import { parseOptions, readRecordSet } from "./options.ts"
 import { readSavedOptions, replayArguments, withoutSearch } from "./replay.ts"
+import type { UncheckedChaosOptions } from "./saved.ts"
 import { chooseSystem } from "./systems.ts"
 
 /* Merges the flags, a saved failure and the config file into one checked request. */

@@ -3,10 +3,10 @@ import { expect, test } from "vitest"
 import type { Io } from "../../../src/cli/io.ts"
 import { chaosReportOf } from "../../../test/helpers/chaos/reports.ts"
 import { temporaryFile } from "../../../test/helpers/temporary-file.ts"
-import { readSaved } from "../options/saved.ts"
 import type { FaultKind, ShrunkFailure } from "../types.ts"
 import { parseChaosRequest } from "./request.ts"
 import { writeResults } from "./results.ts"
+import { readSaved } from "./saved.ts"
 
 const failureBy = (kind: FaultKind): ShrunkFailure => ({
   ...{ property: "at-least-once", says: `lost by ${kind}`, timeline: [], output: [] },

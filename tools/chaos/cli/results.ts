@@ -8,11 +8,11 @@ import { formatCommandLine } from "../../../src/support/command-line.ts"
 import { dropSecrets } from "../../../src/support/secrets/drop.ts"
 import { maskSecrets } from "../../../src/support/secrets/known.ts"
 import type { FailureOf, ReportOf } from "../core/finished-run.ts"
-import { serializeFailure } from "../options/saved.ts"
 import { formatChaosReport } from "../report-text.ts"
 import { formatBugReport } from "./markdown.ts"
 import { buildChaosPage } from "./page.ts"
 import type { ChaosRequest } from "./request.ts"
+import { serializeFailure } from "./saved.ts"
 
 /* Writes all results of a check: saved plans, the text or JSON report, JUnit XML, the HTML page and the bug report. */
 

@@ -8,11 +8,11 @@ import { escapeControlCharacters } from "../../../src/support/printable.ts"
 import { describeSetup } from "../../serve/cli/options.ts"
 import type { FailureOf, ReportOf } from "../core/finished-run.ts"
 import { warnOfInheritedAddresses } from "../core/safeguards.ts"
-import type { UncheckedChaosOptions } from "../options/saved.ts"
 import { formatFirstFailure } from "../report-text.ts"
 import type { ChaosValues } from "./flags.ts"
 import { parseChaosRequest } from "./request.ts"
 import { writeResults } from "./results.ts"
+import type { UncheckedChaosOptions } from "./saved.ts"
 import { chooseSystem } from "./systems.ts"
 
 /*

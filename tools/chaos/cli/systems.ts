@@ -3,9 +3,9 @@ import { type ServedCluster, startCluster, startEnsemble } from "../../serve/ind
 import type { ReportOf } from "../core/finished-run.ts"
 import { testApplication, testLocks } from "../library.ts"
 import { createLockSetup, lockOptionsSchema } from "../locks/setup.ts"
-import type { UncheckedChaosOptions } from "../options/saved.ts"
-import { optionsSchema } from "../options/schema.ts"
-import { createSetup } from "../options/setup.ts"
+import { optionsSchema } from "../setup/schema.ts"
+import { createSetup } from "../setup/setup.ts"
+import type { UncheckedChaosOptions } from "./saved.ts"
 
 /** What differs between a check on Kafka and one on ZooKeeper. Both validate the options that they get. */
 interface TargetSystem {

@@ -1,9 +1,9 @@
 import { DescendantTracker, hasProcessTable } from "../../../src/support/processes/descendants.ts"
 import { startOrphanGuard } from "../../../src/support/processes/orphan-guard.ts"
 import { formatList } from "../../../src/support/text.ts"
+import type { UncheckedChaosOptions } from "../cli/saved.ts"
 import type { TemplateOptions } from "../options/placeholders.ts"
 import { findInheritedAddresses } from "../options/placeholders.ts"
-import type { UncheckedChaosOptions } from "../options/saved.ts"
 import { createApplicationMask, maskError, maskReport } from "../options/secrets.ts"
 import type { ProgressCallback } from "./finished-run.ts"
 

@@ -1,5 +1,5 @@
+import type { ProxyExchange } from "../context/proxy.ts"
 import type { PreparedFault } from "../core/injector.ts"
-import type { ProxyExchange } from "../run/proxy.ts"
 import type { KafkaFaultContext, KafkaFaultEffect, KafkaFaultGroup } from "./definition.ts"
 
 /* The faults that hit a database or another dependency behind `--proxy`. */

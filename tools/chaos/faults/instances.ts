@@ -1,7 +1,7 @@
 import type { RunningTimeout } from "../../serve/index.ts"
 import { waitUntil } from "../core/wait.ts"
 import type { ApplicationInstance } from "../instances/instance.ts"
-import { describeTimeout, isLongTimeout } from "../run/members.ts"
+import { describeTimeout, isLongTimeout } from "../instances/members.ts"
 import type { KafkaFaultContext, KafkaFaultEffect, KafkaFaultGroup } from "./definition.ts"
 import { delaySeconds, downSeconds, needsGroup } from "./definition.ts"
 

@@ -1,8 +1,8 @@
 import { QuorateError } from "../../../src/support/errors.ts"
+import type { KafkaRunContext } from "../context/context.ts"
 import type { InstanceHost } from "../core/launch.ts"
 import { type KafkaEventData, listUsed, sinks } from "../judge/events.ts"
 import { buildEnvironment, type PlaceholderValues } from "../options/placeholders.ts"
-import type { KafkaRunContext } from "../run/context.ts"
 import type { ApplicationContext } from "../types.ts"
 import type { ApplicationInstance } from "./instance.ts"
 

@@ -1,10 +1,10 @@
+import type { KafkaRunContext } from "../context/context.ts"
+import { partitionsOf } from "../context/partitions.ts"
+import { decodeContent } from "../context/topics.ts"
 import { formatContent } from "../judge/differences.ts"
 import { findIdCandidates } from "../judge/fields.ts"
-import type { KafkaRunContext } from "./context.ts"
 import { fixedInputs, type GivenRecord, generateInput, type PlacedRecord } from "./inputs.ts"
 import type { InputPacer } from "./pace.ts"
-import { partitionsOf } from "./partitions.ts"
-import { decodeContent } from "./topics.ts"
 
 /* Writes the inputs to the cluster, and records each in the journal. */
 

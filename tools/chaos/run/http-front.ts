@@ -5,12 +5,12 @@ import { buffer } from "node:stream/consumers"
 import { QuorateError } from "../../../src/support/errors.ts"
 import { truncateLine } from "../../../src/support/text.ts"
 import { listen } from "../../wire/listen.ts"
+import type { KafkaRunContext } from "../context/context.ts"
+import { decodeContent } from "../context/topics.ts"
 import { isListening } from "../core/ports.ts"
 import type { IdCandidate, KafkaEventData } from "../judge/events.ts"
 import { findIdCandidates } from "../judge/fields.ts"
-import type { KafkaRunContext } from "./context.ts"
 import type { InputPacer } from "./pace.ts"
-import { decodeContent } from "./topics.ts"
 
 /*
  * An HTTP proxy between `--load` and the service. Each request with data is an input, and its response says whether the

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
 import { groupBy } from "../../../src/support/collections.ts"
 import { partitionOfKey } from "../../wire/kafka/partitioner.ts"
-import { createSetup } from "../options/setup.ts"
 import type { ChaosOptions } from "../options/types.ts"
+import { createSetup } from "../setup/setup.ts"
 import { fixedInputs, type GivenRecord, generateInput } from "./inputs.ts"
 
 const three = () => 3

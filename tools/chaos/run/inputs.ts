@@ -1,9 +1,9 @@
 import { cached, groupBy } from "../../../src/support/collections.ts"
 import { partitionOfKey } from "../../wire/kafka/partitioner.ts"
+import type { KafkaRunSetup } from "../context/context.ts"
+import { decodeContent } from "../context/topics.ts"
 import { isBinary } from "../judge/fields.ts"
 import type { InputRecord } from "../options/types.ts"
-import type { KafkaRunSetup } from "./context.ts"
-import { decodeContent } from "./topics.ts"
 
 /*
  * Chooses the inputs of a run: their ids, keys, partitions, timestamps and order. `pace.ts` decides when each is

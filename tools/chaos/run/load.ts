@@ -3,14 +3,14 @@ import { QuorateError } from "../../../src/support/errors.ts"
 import { startCluster } from "../../serve/index.ts"
 import type { ChaosCluster } from "../cluster/interface.ts"
 import { adaptServedCluster } from "../cluster/served.ts"
+import type { KafkaRunContext } from "../context/context.ts"
+import { partitionsOf } from "../context/partitions.ts"
+import { decodeBase64 } from "../context/topics.ts"
 import { runShell } from "../core/shell.ts"
-import type { KafkaRunContext } from "./context.ts"
 import { produceInputs } from "./feed.ts"
 import { inputsMax, openHttpFront } from "./http-front.ts"
 import type { GivenRecord } from "./inputs.ts"
 import type { InputPacer } from "./pace.ts"
-import { partitionsOf } from "./partitions.ts"
-import { decodeBase64 } from "./topics.ts"
 
 /** Faults hold the command's requests back, so it then gets this multiple of its time limit. */
 const faultSlowdown = 10

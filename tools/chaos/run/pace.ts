@@ -1,6 +1,6 @@
+import type { KafkaRunContext } from "../context/context.ts"
 import { waitUntil } from "../core/wait.ts"
 import { recordsMin } from "../judge/ending.ts"
-import type { KafkaRunContext } from "./context.ts"
 import { burstMs, burstSize, burstSizeFor } from "./inputs.ts"
 import type { KafkaTriggers } from "./triggers.ts"
 

@@ -1,8 +1,8 @@
+import type { KafkaRunContext } from "../context/context.ts"
 import { runShell } from "../core/shell.ts"
 import { waitUntil } from "../core/wait.ts"
 import { sinks } from "../judge/events.ts"
 import { mentions } from "../options/placeholders.ts"
-import type { KafkaRunContext } from "./context.ts"
 
 const rowsMax = 100_000
 /**

@@ -5,8 +5,8 @@ import type { StructOf } from "../../wire/kafka/fields.ts"
 import type { Api, apis, KafkaResponses, Sparse } from "../../wire/kafka/messages.ts"
 import { readBatches } from "../../wire/kafka/records.ts"
 import type { ObservedRequest } from "../cluster/interface.ts"
+import type { KafkaRunContext } from "../context/context.ts"
 import type { ApplicationInstance } from "../instances/instance.ts"
-import type { KafkaRunContext } from "./context.ts"
 import { TransactionObserver } from "./transactions.ts"
 
 type RequestOf<A extends Api> = StructOf<(typeof apis)[A]["request"]>

@@ -4,8 +4,8 @@ import type { StructOf } from "../../wire/kafka/fields.ts"
 import type { apis } from "../../wire/kafka/messages.ts"
 import { readBatches } from "../../wire/kafka/records.ts"
 import type { ObservedRequest } from "../cluster/interface.ts"
+import { decodeContent } from "../context/topics.ts"
 import type { KafkaEventData } from "../judge/events.ts"
-import { decodeContent } from "./topics.ts"
 
 interface TransactionalWrite {
   readonly sink: string

@@ -6,18 +6,18 @@
 
 import type { Moment } from "../../serve/index.ts"
 import type { ObservedRequest } from "../cluster/interface.ts"
+import type { KafkaRunContext } from "../context/context.ts"
+import type { ProxyExchange } from "../context/proxy.ts"
+import type { TopicReader } from "../context/topics.ts"
 import { FaultInjector } from "../core/injector.ts"
 import { waitUntil } from "../core/wait.ts"
 import type { FaultOccasion, KafkaFault, KafkaFaultContext } from "../faults/definition.ts"
 import { kafkaFaults } from "../faults/table.ts"
 import type { ApplicationInstance } from "../instances/instance.ts"
+import type { MemberTracker } from "../instances/members.ts"
 import type { KafkaSupervisor } from "../instances/supervisor.ts"
 import { hasInputSource, isCheckedSink } from "../judge/specification.ts"
 import type { FaultKind, FaultPlan, PlannedFault } from "../types.ts"
-import type { KafkaRunContext } from "./context.ts"
-import type { MemberTracker } from "./members.ts"
-import type { ProxyExchange } from "./proxy.ts"
-import type { TopicReader } from "./topics.ts"
 
 /** How long a fault waits for its trigger: longer than the usual intervals of heartbeats and automatic commits. */
 const triggerSeconds = 6

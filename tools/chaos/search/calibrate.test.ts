@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { consumed, outputs, runOf, specOf } from "../../../test/helpers/chaos/chaos-events.ts"
-import { createSetup } from "../options/setup.ts"
+import { createSetup } from "../setup/setup.ts"
 import { calibrate } from "./calibrate.ts"
 
 test.each([

@@ -1,10 +1,10 @@
 import { formatList } from "../../../src/support/text.ts"
+import type { KafkaRunSetup } from "../context/context.ts"
 import { formatSeconds } from "../core/events.ts"
 import { isForFailures } from "../judge/ledger.ts"
 import { outputFieldOf } from "../judge/matching.ts"
 import { regularSinks, requiredSinks } from "../judge/specification.ts"
 import { computeWaits } from "../judge/waits.ts"
-import type { KafkaRunSetup } from "../run/context.ts"
 import type { ProfileEntry } from "../types.ts"
 
 function describeOutputs(setup: KafkaRunSetup): string {

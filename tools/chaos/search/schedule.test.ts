@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { defaultFaults } from "../faults/table.ts"
-import { createSetup } from "../options/setup.ts"
 import type { ChaosOptions } from "../options/types.ts"
+import { createSetup } from "../setup/setup.ts"
 import type { FaultKind, FaultPlan } from "../types.ts"
 import { simplerPlans } from "./coverage.ts"
 import { createKafkaSchedule } from "./schedule.ts"

@@ -1,6 +1,6 @@
+import type { KafkaRunSetup } from "../context/context.ts"
 import { PlanSchedule } from "../core/schedule.ts"
 import { faultPlans } from "../plans.ts"
-import type { KafkaRunSetup } from "../run/context.ts"
 import type { FinishedKafkaRun } from "../run/run-plan.ts"
 import {
   type ApplicationUsage,

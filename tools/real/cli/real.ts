@@ -72,7 +72,7 @@ export async function replayReal(
  */
 async function runOnNewCluster(plan: ReproductionPlan, sessionFactor: number, say: Say, io: Io): Promise<Run> {
   say(["", `Starting ${describeCluster(plan.cluster)} on this machine.`])
-  const { ReproductionRunner } = await import("../pauses/plan-runner.ts")
+  const { ReproductionRunner } = await import("../runner/plan-runner.ts")
   const runner = await ReproductionRunner.start(plan, { room: sessionFactor, say: io.err })
   const executed: ExecutedMove[] = []
   const runMove = (plannedMove: PlannedMove): Promise<RecordedRound> => {

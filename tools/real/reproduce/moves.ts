@@ -5,8 +5,8 @@ import type { LockstepMove, ServerEvent, TopicRequest } from "../../../src/drive
 import type { Step } from "../../../src/engine/index.ts"
 import { indexOf, type StoredMetadata, topicOf } from "../../../src/model/broker/index.ts"
 import { invariant } from "../../../src/support/errors.ts"
-import { brokerOf } from "../pauses/events.ts"
 import { networkAction } from "./partitions.ts"
+import { brokerOf } from "./pause-events.ts"
 
 /** The fields of the actions that can run on real servers. Each action has only some of them. */
 interface Choice {

@@ -4,8 +4,8 @@
 import type { ServerEvent } from "../../../src/driver/instance/recording.ts"
 import type { Step } from "../../../src/engine/index.ts"
 import { formatTraceStep } from "../../../src/formats/trace/steps.ts"
-import { brokerOf } from "../pauses/events.ts"
 import type { ExternalEvent } from "./events.ts"
+import { brokerOf } from "./pause-events.ts"
 import { isObstacle, newObstacle, type ReproductionObstacle } from "./plan.ts"
 
 /** The action name of the event that cuts off a broker, or heals that cut. Its choice is a `ServerEvent`. */

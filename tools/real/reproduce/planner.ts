@@ -12,7 +12,6 @@ import type { Trace } from "../../../src/formats/trace/read.ts"
 import { formatTraceStep } from "../../../src/formats/trace/steps.ts"
 import { listBrokerIds } from "../../../src/model/broker/index.ts"
 import { formatData, formatList } from "../../../src/support/text.ts"
-import { searchPauses } from "../pauses/search.ts"
 import { findNeededDifferences, findTimingObstacle } from "./diagnose.ts"
 import { type DryRun, runInModel } from "./dry-run.ts"
 import { type ExternalEvent, numberSteps, withOneController } from "./events.ts"
@@ -33,6 +32,7 @@ import {
   type ReleaseModel,
 } from "./release-model.ts"
 import { chooseRelease, profileOfRelease } from "./releases.ts"
+import { searchPauses } from "./search-pauses.ts"
 import { findUnrunnableMove } from "./statuses.ts"
 import { symptoms } from "./symptoms.ts"
 

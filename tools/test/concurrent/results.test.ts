@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { HistoryRecorder, type RecordedOutcome } from "../../wire/recorder/history.ts"
 import { liveSystems, selectRules } from "../catalog.ts"
-import { kafkaLiveProperties } from "./kafka/properties.ts"
+import { kafkaLiveProperties } from "../kafka/concurrent/properties.ts"
 import { createConcurrentResults } from "./results.ts"
 
 const partition = "quorate-test-0a1b2c3d-1t-0"

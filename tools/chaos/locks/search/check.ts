@@ -10,10 +10,10 @@ import { hasOwnTimeouts } from "../ensemble/settings.ts"
 import { buildLockEvidence } from "../evidence.ts"
 import { explainUntestable } from "../judge/obstacles.ts"
 import { learnLimits } from "../judge/terms.ts"
-import { realZooKeeper } from "../real/backend.ts"
 import type { LockSetup } from "../resolved.ts"
 import { type LockRun, runLockPlan } from "../run/run-plan.ts"
 import type { LockReport } from "../types.ts"
+import { realZooKeeper } from "./real-backend.ts"
 import { LockSearch } from "./search.ts"
 
 /* A whole check on ZooKeeper: one run without faults, and then the search. */

@@ -3,7 +3,7 @@
 
 import type { Cause } from "../../src/report/report.ts"
 import { toleratesDataLoss } from "../kafka/durability.ts"
-import type { AnyClusterConfig } from "../preconditions/cluster-facts.ts"
+import type { AnyClusterConfig } from "../kafka/stored-partitions.ts"
 
 const ofSession = "a ZooKeeper client can believe that it holds a lock after its session has expired"
 

@@ -7,10 +7,10 @@ import { type Always, always, type Property, type Where } from "../../src/engine
 import { isAffectedByFault, recordKey } from "../../src/model/broker/fault-history.ts"
 import type { AcknowledgedRecord, AffectedRecord } from "../../src/model/broker/history.ts"
 import { type Replica, replicaName, topicOf } from "../../src/model/broker/index.ts"
-import type { AnyClusterConfig } from "../preconditions/cluster-facts.ts"
 import { failoverAfterAcknowledgement } from "../situations.ts"
 import { acknowledgedRecordsSurvive } from "./acknowledged-records-survive.ts"
 import { consumersReadWhatStays } from "./consumers-read-what-stays.ts"
+import type { AnyClusterConfig } from "./stored-partitions.ts"
 import {
   type CommittedPartition,
   findInPartitions,

@@ -3,7 +3,7 @@ import { initialState, type Model, type Where } from "../../src/engine/index.ts"
 import { endOffsetForEpoch } from "../../src/model/broker/decisions/leader-epochs.ts"
 import type { ReadRecord } from "../../src/model/broker/history.ts"
 import { leadingReplica } from "../../src/model/broker/replica/serve-consumer.ts"
-import type { AnyClusterConfig } from "../preconditions/cluster-facts.ts"
+import type { AnyClusterConfig } from "./stored-partitions.ts"
 import { type CommittedPartition, type KafkaClusterState, replicaOf, storedPartitions } from "./stored-partitions.ts"
 
 /** A consumer whose position comes from a record of another topic with the same name. */

@@ -10,8 +10,8 @@ import {
   replicaName,
   type StoredMetadata,
 } from "../../src/model/broker/index.ts"
-import { type KraftCluster, metadataInLog } from "../../src/model/kraft/index.ts"
-import type { ClusterState } from "../../src/model/zk-mode/index.ts"
+import { type KraftCluster, type KraftClusterConfig, metadataInLog } from "../../src/model/kraft/index.ts"
+import type { ClusterConfig, ClusterState } from "../../src/model/zk-mode/index.ts"
 import { metadataInZooKeeper } from "../../src/model/zk-mode/index.ts"
 import { hasForked } from "../zookeeper/committed.ts"
 
@@ -22,6 +22,9 @@ export type KafkaClusterState = ClusterState | KraftCluster
 
 /** The same, or what a guard sees of it. */
 export type ClusterView = KafkaClusterState | Visible<ClusterState> | Visible<KraftCluster>
+
+/** The configuration of a cluster, with ZooKeeper or with KRaft. */
+export type AnyClusterConfig = ClusterConfig | KraftClusterConfig
 
 /** Whether a cluster has no ZooKeeper. */
 export const isKraft = (state: KafkaClusterState): state is KraftCluster => "metadataLog" in state

@@ -1,10 +1,6 @@
-import type { KraftClusterConfig } from "../../src/model/kraft/index.ts"
-import type { ClusterConfig } from "../../src/model/zk-mode/index.ts"
+import type { AnyClusterConfig } from "../kafka/stored-partitions.ts"
 import { type AllowedEvents, readAllowedEvents } from "./events.ts"
 import { definePrecondition, type Precondition } from "./precondition.ts"
-
-/** The configuration of a cluster, with ZooKeeper or with KRaft. */
-export type AnyClusterConfig = ClusterConfig | KraftClusterConfig
 
 type Topic = AnyClusterConfig["kafka"]["topics"][string]
 

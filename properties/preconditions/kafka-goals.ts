@@ -1,5 +1,6 @@
 import type { ClusterConfig } from "../../src/model/zk-mode/index.ts"
-import { type AnyClusterConfig, type ClusterFacts, clusterGoalPrecondition } from "./cluster-facts.ts"
+import { type AnyClusterConfig } from "../kafka/stored-partitions.ts"
+import { type ClusterFacts, clusterGoalPrecondition } from "./cluster-facts.ts"
 import {
   countFailedReplicas,
   countIsolatedBrokers,

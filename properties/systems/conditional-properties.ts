@@ -7,10 +7,9 @@ import { orderlyStopsHandOver } from "../kafka/orderly-stops-hand-over.ts"
 import { recordsKeepTheirOrder } from "../kafka/records-keep-their-order.ts"
 import { sequencesHaveNoGaps } from "../kafka/sequences-have-no-gaps.ts"
 import { chanceToReorder } from "../kafka/situations.ts"
-import type { KafkaClusterState } from "../kafka/stored-partitions.ts"
+import type { AnyClusterConfig, KafkaClusterState } from "../kafka/stored-partitions.ts"
 import { propertiesWhileFaultsStay } from "../kafka/while-faults-stay.ts"
 import { majoritiesElectALeader } from "../kraft/quorum/durability.ts"
-import type { AnyClusterConfig } from "../preconditions/cluster-facts.ts"
 
 /** The same cluster with clients that write with acks=all until that works, and read as `consumer` says. */
 const withProbeClients = <C extends AnyClusterConfig>(config: C, consumer: "reads" | "idle"): C => ({

@@ -3,8 +3,9 @@ import type { HarmRules } from "../../src/formats/spec/system.ts"
 import type { BrokerBehaviour } from "../../src/model/broker/config.ts"
 import { internalTopicKeys } from "../../src/model/transactions/replicated/config.ts"
 import { causeOfFault } from "../exemptions/bounds.ts"
-import { listCausesByDesign, lossPropertyNames } from "../kafka/weak-settings.ts"
-import type { AnyClusterConfig } from "../preconditions/cluster-facts.ts"
+import { listCausesByDesign } from "../exemptions/causes-by-design.ts"
+import type { AnyClusterConfig } from "../kafka/stored-partitions.ts"
+import { lossPropertyNames } from "../kafka/weak-settings.ts"
 import { visibleProperties } from "../visible-properties.ts"
 
 /** Makes the model remember the records of acks=1, if a client sends any. */

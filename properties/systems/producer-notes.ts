@@ -1,4 +1,4 @@
-import type { AnyClusterConfig } from "../preconditions/cluster-facts.ts"
+import type { AnyClusterConfig } from "../kafka/stored-partitions.ts"
 
 /** An idempotent producer always uses acks=all, whatever `kafka.acks` says. */
 export const listIgnoredKeys = ({ kafka: { producer, acks } }: AnyClusterConfig): readonly string[] =>

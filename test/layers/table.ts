@@ -46,22 +46,23 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["formats", "engine report support node yaml zod", "File formats, independent of any model"],
   ["formats/stored", "", "The numbers of the stored formats, and the door through which files open"],
   ["formats/spec", "formats/stored", "Scenarios, rules, bugs and profiles"],
+  ["formats/baseline", "formats/spec", "The frozen defaults that stored configurations build on"],
   ["formats/migrations/trace", "formats/spec", "Traces of earlier versions"],
   ["formats/migrations/rack-assignment", "formats/spec", "The replicas that earlier versions gave to racks"],
   ["formats/migrations/steps", "model", "Steps of stored traces that only earlier models allowed"],
   [
     "formats/trace",
-    "formats/stored formats/spec formats/migrations/trace formats/migrations/rack-assignment",
+    "formats/stored formats/spec formats/baseline formats/migrations/trace formats/migrations/rack-assignment",
     "Traces, and their timelines",
   ],
   [
     "formats/migrations/incident",
-    "formats/stored formats/spec formats/trace formats/migrations/rack-assignment",
+    "formats/stored formats/spec formats/baseline formats/migrations/rack-assignment",
     "Incidents that earlier versions saved",
   ],
   ["formats/migrations/adapter-run", "formats/stored", "Saved runs of adapters of earlier versions"],
   ["formats/migrations/chaos", "formats/stored", "Saved failures and option files of earlier versions"],
-  ["formats/migrations/saved-search", "formats/spec formats/trace", "Saved searches of earlier versions"],
+  ["formats/migrations/saved-search", "formats/spec formats/baseline", "Saved searches of earlier versions"],
   ["formats/picture", "formats/trace", "SVG, Mermaid and ITF"],
   [
     "oracle",
@@ -93,7 +94,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ],
   [
     "change-plans",
-    "engine model properties formats/stored formats/spec formats/trace incidents report search support node zod",
+    "engine model properties formats/stored formats/spec formats/baseline formats/trace incidents report search support node zod",
     "Checks a planned change with one unplanned failure, and proposes a safer plan",
   ],
   [

@@ -4,11 +4,12 @@
 
 import { chooseBaseline, fillDefaults, readBaselineValues } from "../../formats/baseline/baseline.ts"
 import { listLaterChoices } from "../../formats/baseline/later-choices.ts"
+import { newestBaseline } from "../../formats/baseline/names.ts"
 import { type Bug, isCurrent } from "../../formats/spec/bugs.ts"
 import { ruleChoicesLabelled } from "../../formats/spec/choices.ts"
 import { applyOverrides } from "../../formats/spec/overrides.ts"
 import { judgeTrace } from "../../formats/trace/judge.ts"
-import { newestBaseline, type TraceData } from "../../formats/trace/trace.ts"
+import { type TraceData } from "../../formats/trace/trace.ts"
 import { describeTracedBug } from "../../formats/trace/traced-bug.ts"
 import { traceOf, withChanges } from "../../formats/trace/violation.ts"
 import { traceText } from "../../formats/trace/write.ts"

@@ -4,7 +4,6 @@ import { systems } from "../../../properties/systems.ts"
 import { sameData, toCanonicalJson } from "../../engine/data.ts"
 import { collectDefaults, shapeOf } from "../../support/shape.ts"
 import { isOptional } from "../spec/optional-part.ts"
-import { newestBaseline } from "../trace/trace.ts"
 import { addedInFormat1 } from "./added-keys.ts"
 import {
   addedKeys,
@@ -15,6 +14,7 @@ import {
   readBaselineValues,
   toStoredForm,
 } from "./baseline.ts"
+import { newestBaseline } from "./names.ts"
 
 describe.each(systems)("the baseline of $name", (system) => {
   const { name, config } = system

@@ -4,6 +4,7 @@
  * default later, the baseline has the value that keeps the earlier behaviour (`was`). So the same file gives the same
  * model in later versions. `format-1` stands for the files that were written before baselines existed.
  */
+
 import { join } from "node:path"
 import * as z from "zod"
 import { isObject, sameData } from "../../engine/data.ts"
@@ -11,8 +12,8 @@ import { packageRoot } from "../../support/package-root.ts"
 import { checkDocument, partAt } from "../../support/validate.ts"
 import { readDocument } from "../../support/yaml/document.ts"
 import { withValue } from "../spec/profiled-config.ts"
-import { type BaselineName, newestBaseline } from "../trace/trace.ts"
 import { addedInFormat1 } from "./added-keys.ts"
+import { type BaselineName, newestBaseline } from "./names.ts"
 
 /** Values of a configuration by their dotted paths; `*` stands for any name. */
 export type ConfigValues = Readonly<Record<string, unknown>>

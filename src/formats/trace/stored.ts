@@ -10,8 +10,9 @@ import { packageRoot } from "../../support/package-root.ts"
 import { checkDocument } from "../../support/validate.ts"
 import { parseFile } from "../../support/yaml/document.ts"
 import { fillDefaults, readBaselineValues } from "../baseline/baseline.ts"
+import { newestBaseline } from "../baseline/names.ts"
 import { listShippedTraces } from "./find-trace.ts"
-import { newestBaseline, traceSchema } from "./trace.ts"
+import { traceSchema } from "./trace.ts"
 
 /** A counterexample that comes with the package, without a model. */
 export interface StoredTrace extends Pick<Violation, "property" | "steps" | "healing" | "loop"> {

@@ -1,16 +1,9 @@
 import * as z from "zod"
+import { baselineNames } from "../baseline/names.ts"
 import { acceptanceFields } from "../spec/allowed-losses.ts"
 import { reportSchema } from "../spec/report.ts"
 import { extendsSchema } from "../spec/resolve-cluster.ts"
 import { formatKeySchema } from "../stored/formats.ts"
-
-/** The baseline of the traces that this version writes. */
-export const newestBaseline = "defaults-2026"
-
-/** What the `config` of a trace can build on. `format-1` is for files from before baselines, and `none` for a user's model. */
-export const baselineNames = [newestBaseline, "format-1", "none"] as const
-
-export type BaselineName = (typeof baselineNames)[number]
 
 const choiceSchema = z
   .union([z.looseObject({}), z.array(z.unknown()), z.string(), z.number(), z.boolean(), z.null()])

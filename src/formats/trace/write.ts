@@ -8,9 +8,10 @@ import { describeFileError } from "../../support/file.ts"
 import { formatCount } from "../../support/text.ts"
 import { loadYaml } from "../../support/yaml/library.ts"
 import { diffConfig, readBaselineValues } from "../baseline/baseline.ts"
+import { baselineNames } from "../baseline/names.ts"
 import { formatName } from "../stored/formats.ts"
 import { replayArguments } from "./module.ts"
-import { baselineNames, type TraceData, traceSchema } from "./trace.ts"
+import { type TraceData, traceSchema } from "./trace.ts"
 
 /** A choice up to here stands on one line. */
 const flowLimit = 60

@@ -6,7 +6,7 @@ import type { Draft } from "immer"
 import type { Visible } from "../../engine/model.ts"
 import { memoizeOne, memoizeTwo } from "../memoized.ts"
 import type { Channels, Links, ProcessName } from "../network/state.ts"
-import type { ZkResult } from "./data/operations.ts"
+import type { ZkOperation, ZkResult } from "./data/operations.ts"
 import type { Zxid } from "./data/zxid.ts"
 import type { ZkMessage, ZkWatchEvent } from "./messages.ts"
 import type { Notification, QuorumPacket } from "./peer/messages.ts"
@@ -112,6 +112,21 @@ export type WatchName = `${WatchKind}:${ZnodePath}`
 type WatchKind = "data" | "exist" | "child"
 
 export const watchName = memoizeTwo((kind: WatchKind, path: ZnodePath): WatchName => `${kind}:${path}`)
+
+/**
+ * A client's request that is not finished (`CommitProcessor.pendingRequests`): a new session, or operations with the
+ * results so far. If the client's connection is gone, nobody receives the response, but the client's next requests still
+ * wait for this one.
+ */
+export type PendingRequest =
+  | { readonly kind: "session"; readonly isAbandoned: boolean }
+  | {
+      readonly kind: "operations"
+      readonly operations: readonly ZkOperation[]
+      readonly results: readonly ZkResult[]
+      readonly armed: Readonly<Record<WatchName, Zxid>>
+      readonly isAbandoned: boolean
+    }
 
 /**
  * What a client library remembers. It believes in its session until the ensemble says that it has expired. A `closed` one

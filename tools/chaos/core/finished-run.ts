@@ -98,6 +98,9 @@ export const stoppedVerdict = {
   undecided: { cause: "stopped", message: "the run was stopped" },
 } as const
 
+/** A run that went wrong for a reason of its own, such as a port that another program took, gets a second chance. */
+export const retriedCauses = ["slow", "start", "harnessError"] as const
+
 export const wasStopped = ({ undecided }: Pick<FinishedRun, "undecided">): boolean => undecided?.cause === "stopped"
 export const hasPassed = ({ violation, undecided }: Pick<FinishedRun, "violation" | "undecided">): boolean =>
   !violation && !undecided

@@ -1,8 +1,8 @@
 import { isRecord } from "../../../src/support/collections.ts"
 import { describeFileError } from "../../../src/support/file.ts"
 import { hasGroups, startGroup } from "../../../src/support/processes/process-group.ts"
-import { parseJson } from "../judge/fields.ts"
 import type { InstanceHost, RunningInstance } from "./launch.ts"
+import { parseJson } from "./parse-json.ts"
 
 /* Runs an application that is a command, as a child process, and picks its JSON reports out of what it prints. */
 

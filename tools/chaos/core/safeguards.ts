@@ -1,10 +1,10 @@
 import { DescendantTracker, hasProcessTable } from "../../../src/support/processes/descendants.ts"
 import { startOrphanGuard } from "../../../src/support/processes/orphan-guard.ts"
 import { formatList } from "../../../src/support/text.ts"
-import type { UncheckedChaosOptions } from "../cli/saved.ts"
 import type { TemplateOptions } from "../options/placeholders.ts"
 import { findInheritedAddresses } from "../options/placeholders.ts"
 import { createApplicationMask, maskError, maskReport } from "../options/secrets.ts"
+import type { ChaosOptions } from "../options/types.ts"
 import type { ProgressCallback } from "./finished-run.ts"
 
 /* Protects the user's machine and secrets during a check. */
@@ -20,7 +20,7 @@ const warnedVariables = new Set<string>()
 
 /** Warns once of each variable. Only names are given, because the values may have passwords. */
 export function warnOfInheritedAddresses(
-  { env = {}, zookeeper }: Pick<UncheckedChaosOptions, "env" | "zookeeper">,
+  { env = {}, zookeeper }: Pick<ChaosOptions, "env"> & { readonly zookeeper?: number | undefined },
   warn: (message: string) => void,
 ): void {
   const names = findInheritedAddresses(env, zookeeper !== undefined).filter((name) => !warnedVariables.has(name))

@@ -3,7 +3,6 @@ import type { ReportedDoubt } from "../../../src/report/report.ts"
 import { groupBy } from "../../../src/support/collections.ts"
 import { formatCount } from "../../../src/support/text.ts"
 import { compareHarm, propertyTraits } from "../harm.ts"
-import type { UndecidedRunReason } from "../judge/verdict.ts"
 import type { ProfileEntry, RealServers, RunEvidence, SuspectPlan } from "../types.ts"
 import { type ConfirmationPlan, confirm, repeatInFull } from "./confirm.ts"
 import type { FaultPlanOf } from "./finished-run.ts"
@@ -17,6 +16,7 @@ import {
   hasPassed,
   type PropertyOf,
   type ReportOf,
+  retriedCauses,
   type SearchSetup,
   wasStopped,
 } from "./finished-run.ts"
@@ -43,9 +43,6 @@ const furtherNote =
 const interruptedDoubt = "the check was interrupted, so this report covers only the runs that had finished"
 const interruptedNote =
   "The check was interrupted while it confirmed a failure. Fewer faults may be enough, and the control without faults may not have finished"
-
-/** A run that went wrong for a reason of its own, such as a port that another program took, gets a second chance. */
-const retriedCauses: readonly string[] = ["slow", "start", "harnessError"] satisfies UndecidedRunReason["cause"][]
 
 /** Tells the user why an early alarm is withdrawn. */
 function describeDroppedAlarm({ violation, undecided }: FinishedRun): string {
@@ -219,7 +216,7 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
       next,
       (result, job) => {
         open.delete(job)
-        if (result.undecided && retriedCauses.includes(result.undecided.cause) && !job.isRetry)
+        if (retriedCauses.some((cause) => cause === result.undecided?.cause) && !job.isRetry)
           this.schedule.add({ ...job, isRetry: true, changes: this.retryChanges })
         else if (!result.final) this.#count(result)
         if (hasFailed(result)) found = result

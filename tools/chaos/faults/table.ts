@@ -20,6 +20,7 @@ export const kafkaFaults: Readonly<Record<FaultKind, KafkaFault>> = {
 
 export const faultNames = Object.keys(kafkaFaults) as FaultKind[]
 export const defaultFaults = faultNames.filter((kind) => kafkaFaults[kind].family !== "on request")
+export const cleanFaults = faultNames.filter((kind) => kafkaFaults[kind].family === "clean")
 
 /** What an application with these requests lacks for a fault type. */
 export function findUnmetPrecondition(kind: FaultKind, requests: readonly string[]): string | undefined {

@@ -1,4 +1,5 @@
 import { cached } from "../../../src/support/collections.ts"
+import { parseJson } from "../core/parse-json.ts"
 import { type IdCandidate, type RecordContent, sinks } from "./events.ts"
 
 /*
@@ -23,19 +24,6 @@ export const isNumeric = (text: string): boolean => /^-?\d+(\.\d+)?$/.test(text)
 export const isSmallNumber = (text: string): boolean => text.length <= 5 && isNumeric(text)
 export const isIdField = (field: string): boolean => /(^|[\W_])(uu)?id$|I[dD]$|^key$/.test(field)
 export const isBinary = (text: string): boolean => /[^\P{Cc}\t\r\n]/u.test(text)
-
-/** A JSON object or array. Its numbers stay text, so that a 64-bit id is not rounded. */
-export function parseJson(text: string): object | undefined {
-  if (!/^\s*[{[]/.test(text)) return undefined
-  try {
-    JSON.parse(text)
-    return JSON.parse(
-      text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|(-?\d[\d.eE+-]*)/g, (all, number) => (number ? `"${number}"` : all)),
-    )
-  } catch {
-    return undefined
-  }
-}
 
 function flattenJson(data: unknown, path: string, depth: number): readonly IdCandidate[] {
   if (typeof data !== "object" || data === null) return [[path || "value", `${data}`]]

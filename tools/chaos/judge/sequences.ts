@@ -1,5 +1,4 @@
 import { groupBy } from "../../../src/support/collections.ts"
-import { kafkaFaults } from "../faults/table.ts"
 import { inputField, signatureOf } from "./baseline.ts"
 import { formatContent } from "./differences.ts"
 import type { MatchedOutput } from "./events.ts"
@@ -123,9 +122,9 @@ export function checkExactlyOnce(run: KafkaRunState): RecordCheckResult {
 }
 
 /** The number of the first event that was worse than a graceful shutdown or a joining instance. */
-function findFirstFailure(events: KafkaRunEvents): number {
+function findFirstFailure({ events, spec }: KafkaRunState): number {
   const failures = [
-    events.fault.find(({ fault }) => kafkaFaults[fault.kind].family !== "clean"),
+    events.fault.find(({ fault }) => !spec.cleanKinds.includes(fault.kind)),
     // On a busy machine, a session can expire without any fault.
     events.error.find(({ error }) => error === "UNKNOWN_MEMBER_ID" || error === "FENCED_MEMBER_EPOCH"),
     events.note.find(({ isFailure }) => isFailure),
@@ -140,7 +139,7 @@ function findFirstFailure(events: KafkaRunEvents): number {
  */
 export function checkCleanRebalance(run: KafkaRunState): RecordCheckResult {
   if (run.inputs.length === 0) return [0]
-  const end = findFirstFailure(run.events)
+  const end = findFirstFailure(run)
   const many = groupEqualOutputs(run).find(({ same, allowed }) => (same[allowed]?.output.number ?? end) < end)
   return [
     run.events.fault.filter(({ number }) => number < end).length,

@@ -9,7 +9,8 @@ import type { ApplicationProfile, InferredChecks } from "./profile.ts"
 export interface RunSpecification
   extends Pick<ChaosSetup, "input" | "output" | "deadLetter" | "results" | "processed" | "load" | "records" | "proxy">,
     Pick<ChaosSetup, "expect" | "properties" | "skipProperties" | "idField" | "ignore" | "allowOvercount">,
-    Pick<ChaosSetup, "timeout" | "startTimeout" | "lossTimeout" | "deliveryTimeout" | "slow" | "ready"> {
+    Pick<ChaosSetup, "timeout" | "startTimeout" | "lossTimeout" | "deliveryTimeout" | "slow" | "ready">,
+    Pick<ChaosSetup, "cleanKinds"> {
   readonly profile?: ApplicationProfile | undefined
   readonly inferred?: InferredChecks | undefined
   /**

@@ -1,6 +1,6 @@
 import { formatList } from "../../../src/support/text.ts"
 import { describeExit } from "../core/events.ts"
-import { stoppedVerdict } from "../core/finished-run.ts"
+import { type retriedCauses, stoppedVerdict } from "../core/finished-run.ts"
 import { timeoutSecondsMax } from "../core/injector.ts"
 import { compareHarm, isLiveness, propertyTraits } from "../harm.ts"
 import type { ApplicationProperty, FaultRun } from "../types.ts"
@@ -25,7 +25,7 @@ export interface ApplicationViolation extends RecordFinding {
 
 /** Why a run is undecided. Its text names the option that settles it. */
 export interface UndecidedRunReason extends RecordFinding {
-  readonly cause: "stopped" | "harnessError" | "start" | "ambiguous" | "empty" | "skipped" | "elsewhere" | "slow"
+  readonly cause: (typeof retriedCauses)[number] | "stopped" | "ambiguous" | "empty" | "skipped" | "elsewhere"
 }
 
 /** A run has passed if it has no violation and is not undecided. */

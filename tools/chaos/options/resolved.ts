@@ -24,6 +24,8 @@ export interface ChaosSetup extends Omit<ChaosOptions, "cluster" | "proxy"> {
   readonly kinds: readonly FaultKind[]
   /** The fault types that the user has named. */
   readonly requested: readonly FaultKind[]
+  /** The fault types that must cause no duplicates, whether they are enabled or not. */
+  readonly cleanKinds: readonly FaultKind[]
   /** The options that the user has set. Calibration does not change them. */
   readonly givenOptions: readonly string[]
   readonly slow: number

@@ -4,10 +4,10 @@ import { apis } from "../../wire/kafka/messages.ts"
 import { propertyNames } from "../catalogue.ts"
 import { dependencyTrigger } from "../faults/names.ts"
 import { faultNames, kafkaFaults } from "../faults/table.ts"
+import { recordsMax } from "../options/records/record.ts"
 
 /* The schemas that check the options for Kafka, from the library and from a saved failure. */
 
-export const recordsMax = 10_000
 const proxiesMax = 9
 export const expectations = ["any-output", "each-output", "baseline"] as const
 export const restartPolicies = ["on-failure", "always", "never"] as const

@@ -1,7 +1,7 @@
 import { QuorateError } from "../../../src/support/errors.ts"
 import { checkOptions } from "../../../src/support/validate.ts"
 import { applicationProperties, propertyNames } from "../catalogue.ts"
-import { kafkaFaults, resolveFaultKinds } from "../faults/table.ts"
+import { cleanFaults, kafkaFaults, resolveFaultKinds } from "../faults/table.ts"
 import { optionError, rejectConflicts } from "../options/conflicts.ts"
 import { escapeInlineCode } from "../options/placeholders.ts"
 import type { ChaosSetup } from "../options/resolved.ts"
@@ -23,6 +23,7 @@ export function createSetup(application: Application, options: ChaosOptions, pla
     ...options,
     ...resolveChecks(options),
     ...resolveFaults(options, isCommand && platform === "win32"),
+    cleanKinds: cleanFaults,
     application: parseApplication(application),
     plan: options.plan,
     input: toList(options.input),

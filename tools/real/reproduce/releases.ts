@@ -1,12 +1,12 @@
 // Chooses the Kafka release on which a trace is reproduced.
 
 import { readBaselineValues } from "../../../src/formats/baseline/baseline.ts"
+import { newestBaseline } from "../../../src/formats/baseline/names.ts"
 import { ruleChoices } from "../../../src/formats/spec/choices.ts"
 import { profileIn } from "../../../src/formats/spec/configuration.ts"
 import { type Profile, readProfilesOf, resolveProfile } from "../../../src/formats/spec/profiles.ts"
 import { parseReleaseName } from "../../../src/formats/spec/release-names.ts"
 import type { Trace } from "../../../src/formats/trace/read.ts"
-import { newestBaseline } from "../../../src/formats/trace/trace.ts"
 import { invariant } from "../../../src/support/errors.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
 import { checkRelease, findRunnableRelease } from "../../real-servers/releases.ts"

@@ -1,4 +1,5 @@
-import { clusterUsages, ensembleUsages, type FaultCommandUsage } from "../faults/usages.ts"
+import { clusterUsages, type FaultCommandUsage } from "../faults/usages.ts"
+import { ensembleUsages } from "../zookeeper/usages.ts"
 
 const table = (rows: readonly FaultCommandUsage[]): string =>
   rows.map(([usage, about]) => `  ${usage.padEnd(33)}${about}`).join("\n")

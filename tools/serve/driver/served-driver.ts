@@ -1,5 +1,5 @@
-import type { ReplicaPair } from "../../../src/model/broker/actions/participants.ts"
 import type { BrokerId, PartitionName } from "../../../src/model/broker/ids.ts"
+import type { ReplicaPair } from "../../../src/model/broker/replica/state.ts"
 import type { ConsumerCodec } from "../../../src/model/groups/coordinator/operation.ts"
 import type { PendingCommit } from "../../../src/model/groups/coordinator/records.ts"
 import type { ControllerDecision, ControllerError } from "../../../src/model/kraft/controller/decision.ts"

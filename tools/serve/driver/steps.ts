@@ -1,9 +1,9 @@
 // The actions of the model that a served cluster takes, each with the type of its choice, and how to take one in place.
 
 import type { Action } from "../../../src/engine/model.ts"
-import type { ReplicaPair } from "../../../src/model/broker/actions/participants.ts"
 import type { LaggingFollowers } from "../../../src/model/broker/actions/replication/shrink-isr.ts"
 import type { BrokerId, PartitionName } from "../../../src/model/broker/ids.ts"
+import type { ReplicaPair } from "../../../src/model/broker/replica/state.ts"
 import type { VoterId } from "../../../src/model/kraft/quorum/voters.ts"
 import type { CoordinatorAndId } from "../../../src/model/transactions/coordinator/writes.ts"
 import type { CallName } from "../../../src/model/transactions/state.ts"

@@ -1,4 +1,3 @@
-import type { EnsembleFaults } from "../zookeeper/types.ts"
 import type { Faults } from "./types.ts"
 
 /* The faults as commands. The help reads them without loading a server. */
@@ -6,7 +5,8 @@ import type { Faults } from "./types.ts"
 /** The upper-case words stand for the arguments of the fault's method. */
 export type FaultCommandUsage = readonly [usage: string, about: string]
 
-const common = {
+/** The commands that a cluster and an ensemble both have. */
+export const commonUsages = {
   undo: ["undo [FAULT]", "end one fault that status lists: undo crash 3 (default: the latest)"],
   lose: ["lose", 'only with "at": lose the request or its response'],
   delay: ["delay MS", 'only with "at": delay the request or its response'],
@@ -32,18 +32,6 @@ export const clusterUsages: Readonly<Record<keyof Faults | "error", FaultCommand
   expireMember: ["expire-member GROUP [MEMBER]", "expire the session of one group member, or of all"],
   expireTransaction: ["expire-transaction ID", "abort the open transaction of this transactional id, as on a timeout"],
   compact: ["compact TOPIC", "roll the segments, and apply the topic's cleanup.policy on each running replica"],
-  ...common,
+  ...commonUsages,
   error: ["error ERROR", 'only with "at": respond with this error, such as NOT_COORDINATOR or 16'],
-}
-
-export const ensembleUsages: Readonly<Record<keyof EnsembleFaults, FaultCommandUsage>> = {
-  crash: ["crash [SERVER]", "kill a server (default: the leader)"],
-  restart: ["restart SERVER", "restart the server"],
-  isolate: ["isolate [SERVER]", "disconnect a server from all other servers (default: the leader)"],
-  cut: ["partition-network SERVER SERVER", "disconnect two servers from each other (alias: cut)"],
-  silence: ["silence [SESSION]", "let nothing pass between a client and the servers (default: all clients)"],
-  disconnect: ["disconnect [SESSION]", "close a client's connection, and keep its session"],
-  expireSession: ["expire-session [SESSION]", "expire a session, which deletes its ephemeral nodes"],
-  heal: ["heal", "end all network partitions and all silence"],
-  ...common,
 }

@@ -4,11 +4,11 @@ import { crash, start } from "../../../src/model/zookeeper/atomic/lifecycle.ts"
 import { joinTruncated } from "../../../src/support/nearest.ts"
 import { cutLink } from "../faults/active.ts"
 import { type FaultHandlers, requireId, type ServedFaultTarget } from "../faults/target.ts"
-import { ensembleUsages } from "../faults/usages.ts"
 import { refuse } from "../usage.ts"
 import type { EnsembleHost } from "./ensemble.ts"
 import { requestNames } from "./handlers.ts"
 import type { EnsembleFaults, ZooKeeperRequest } from "./types.ts"
+import { ensembleUsages } from "./usages.ts"
 import { formatZxid } from "./zxids.ts"
 
 /** `EnsembleFaults` describes each. */

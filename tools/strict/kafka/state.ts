@@ -96,3 +96,7 @@ export function newRecords(state: StrictKafkaState, count: number): readonly Str
     return { key: null, value: `r${state.records}`, headers: [], time: 10 * state.records }
   })
 }
+
+/** A transaction may be open without a record. */
+export const hasOpenTransaction = ({ producers }: StrictKafkaState): boolean =>
+  [...producers.transactional.values()].some(({ open }) => open !== undefined)

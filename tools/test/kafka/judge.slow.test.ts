@@ -10,8 +10,8 @@ import type { ExchangeFields } from "../../strict/core/pattern.ts"
 import { simulate } from "../../strict/core/simulate.ts"
 import { kafkaModel } from "../../strict/kafka/index.ts"
 import { read } from "../../strict/kafka/logs/reading.ts"
-import { hasOpenTransaction } from "../../strict/kafka/producers/state.ts"
 import type { KafkaCapabilities, StrictKafkaState } from "../../strict/kafka/state.ts"
+import { hasOpenTransaction } from "../../strict/kafka/state.ts"
 import { apis } from "../../wire/kafka/messages.ts"
 
 type Commands = ReadonlyMap<string, StrictCommand<StrictKafkaState>>
@@ -34,7 +34,7 @@ function* run(commands: Commands, seed: number, recorder: KafkaRecorder): Exchan
   const state = yield* kafkaModel.begin(offer)
   for (const call of generateCalls(commands, seed))
     yield* (commands.get(call.command) as StrictCommand<StrictKafkaState>).perform(state, call)
-  recorder.isFinal = !hasOpenTransaction(state.producers)
+  recorder.isFinal = !hasOpenTransaction(state)
   for (const partition of state.partitions ?? [])
     for (const isolation of ["read_uncommitted", "read_committed"] as const)
       yield* read(partition, partition.start, isolation)

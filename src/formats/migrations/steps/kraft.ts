@@ -1,8 +1,8 @@
 /** Quorate 0.4.0 and earlier allowed some steps of brokers that Kafka does not take. Their traces still have them. */
 
 import type { Step } from "../../../engine/index.ts"
-import type { ReplicaPair } from "../../../model/broker/actions/participants.ts"
 import { type BrokerId, replicaName } from "../../../model/broker/index.ts"
+import type { ReplicaPair } from "../../../model/broker/replica/state.ts"
 import type { KraftCluster } from "../../../model/kraft/state.ts"
 import { replaceFormerQuorumStep } from "./quorum.ts"
 

@@ -27,13 +27,6 @@ export interface ClientAndPartition {
   readonly partition: PartitionName
 }
 
-/** Two brokers that may host replicas of one partition, one as its leader. */
-export interface ReplicaPair {
-  readonly follower: BrokerId
-  readonly leader: BrokerId
-  readonly partition: PartitionName
-}
-
 export const brokersAndPartitions = ({ brokers, partitions }: Kafka): BrokerAndPartition[] =>
   brokers.flatMap((broker) => partitions.map((partition) => ({ broker, partition })))
 

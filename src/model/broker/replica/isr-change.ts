@@ -6,7 +6,6 @@
 import type { Draft } from "immer"
 import { applyRule } from "../../apply-rule.ts"
 import type { JoinIsrInput } from "../../rule-inputs.ts"
-import type { ReplicaPair } from "../actions/participants.ts"
 import type { BrokerBehaviour, Kafka } from "../config.ts"
 import type { AlterPartitionError, ControllerMessage, IsrChange } from "../messages.ts"
 import { replicaName } from "../names.ts"
@@ -21,6 +20,7 @@ import {
   leavesHighWatermark,
 } from "./isr-change.variants.ts"
 import { buildLeaderInput } from "./leader-input.ts"
+import type { ReplicaPair } from "./state.ts"
 
 export type AlterPartitionResult = Extract<ControllerMessage, { kind: "AlterPartitionResponse" }>["result"]
 

@@ -1,5 +1,5 @@
 import type { ProcessName } from "../../network/state.ts"
-import type { BrokerId } from "../ids.ts"
+import type { BrokerId, PartitionName } from "../ids.ts"
 import type { EpochEndOffset } from "../messages.ts"
 
 /**
@@ -124,4 +124,11 @@ export interface Replica {
    * Only under the old behaviour that allows late truncation (KAFKA-13207).
    */
   readonly truncatesTo?: EpochEndOffset
+}
+
+/** Two brokers that may host replicas of one partition, one as its leader. */
+export interface ReplicaPair {
+  readonly follower: BrokerId
+  readonly leader: BrokerId
+  readonly partition: PartitionName
 }

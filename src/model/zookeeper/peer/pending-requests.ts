@@ -14,9 +14,8 @@ import { setRequests } from "../serving/abandon-requests.ts"
 import { closeClientConnection } from "../serving/close-connection.ts"
 import { read, sendResponse, shownZxid } from "../serving/reads.ts"
 import { connectClient } from "../serving/sessions.ts"
-import type { SessionId, ZooKeeperDraft } from "../state.ts"
+import type { PendingRequest, SessionId, ZooKeeperDraft } from "../state.ts"
 import { peerOf } from "./peers.ts"
-import type { PendingRequest } from "./state.ts"
 
 /** Adds a request after the client's earlier ones (`CommitProcessor.processRequest`). */
 export function addRequest(

@@ -1,7 +1,6 @@
 import type { ProcessName } from "../../network/state.ts"
-import type { ZkOperation, ZkResult } from "../data/operations.ts"
 import type { Zxid } from "../data/zxid.ts"
-import type { DataTree, SessionId, WatchName, ZkServer, ZkTxn, ZnodePath } from "../state.ts"
+import type { DataTree, PendingRequest, SessionId, WatchName, ZkServer, ZkTxn, ZnodePath } from "../state.ts"
 import type { Notification, PeerState, QuorumPacket } from "./messages.ts"
 
 /** A vote for a leader, with the leader's last zxid and epoch (`Vote`). */
@@ -82,21 +81,6 @@ export interface OutstandingProposal {
   readonly txn: ZkTxn
   readonly acks: readonly number[]
 }
-
-/**
- * A client's request that is not finished (`CommitProcessor.pendingRequests`): a new session, or operations with the
- * results so far. If the client's connection is gone, nobody receives the response, but the client's next requests still
- * wait for this one.
- */
-export type PendingRequest =
-  | { readonly kind: "session"; readonly isAbandoned: boolean }
-  | {
-      readonly kind: "operations"
-      readonly operations: readonly ZkOperation[]
-      readonly results: readonly ZkResult[]
-      readonly armed: Readonly<Record<WatchName, Zxid>>
-      readonly isAbandoned: boolean
-    }
 
 /** A client wants to continue its session here, and the leader has yet to confirm that the session exists. */
 export interface Revalidation {

@@ -6,8 +6,7 @@ import { castDraft } from "immer"
 import type { ProcessName } from "../../network/state.ts"
 import { isRead } from "../data/operations.ts"
 import { itemsFromDraft } from "../data/tree.ts"
-import type { PendingRequest } from "../peer/state.ts"
-import type { ZooKeeperDraft, ZooKeeperView } from "../state.ts"
+import type { PendingRequest, ZooKeeperDraft, ZooKeeperView } from "../state.ts"
 
 /**
  * A client's connection is gone. Requests that were already sent to the leader are still carried out, and their results

@@ -3,10 +3,9 @@ import { cached } from "../../../../src/support/collections.ts"
 import { decodeFile, readBytes } from "../../../../src/support/file.ts"
 import { joinTruncated } from "../../../../src/support/nearest.ts"
 import { inputError } from "../../../../src/support/problem.ts"
-import { recordsMax } from "../../setup/schema.ts"
 import type { InputRecord } from "../types.ts"
 import { scanContainer } from "./json-text.ts"
-import { parseRecord, type RecordData, type RecordSource } from "./record.ts"
+import { parseRecord, type RecordData, type RecordSource, recordsMax } from "./record.ts"
 
 /* Splits the file of `--records` into entries. `record.ts` parses each JSON entry. */
 

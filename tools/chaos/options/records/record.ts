@@ -6,6 +6,9 @@ import { splitItems, splitMembers, unquote } from "./json-text.ts"
 
 /* Parses one JSON entry of `--records` into a key, a value and headers. */
 
+/** The most input records that a check takes. */
+export const recordsMax = 10_000
+
 export type RecordData = string | Uint8Array | null
 type Fields = ReadonlyMap<string, string>
 

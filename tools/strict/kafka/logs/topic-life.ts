@@ -5,8 +5,7 @@ import { FieldMatcher } from "../../core/pattern.ts"
 import { convention, defineRules, guarantee } from "../../core/rule.ts"
 import { ask } from "../operations/index.ts"
 import type { ReadyTopic } from "../operations/topics.ts"
-import { hasOpenTransaction } from "../producers/state.ts"
-import { newPartition, type StrictKafkaState } from "../state.ts"
+import { hasOpenTransaction, newPartition, type StrictKafkaState } from "../state.ts"
 
 export const lifeRules = defineRules({
   "topics-can-be-created": guarantee(
@@ -63,7 +62,7 @@ export function* createTopic(state: StrictKafkaState, wanted: number): ExchangeS
 /** Returns whether the topic is deleted now. What a deletion does to an open transaction depends on timing. */
 export function* deleteTopic(state: StrictKafkaState): ExchangeSteps<boolean> {
   if (state.partitions === undefined) return true
-  if (hasOpenTransaction(state.producers)) return false
+  if (hasOpenTransaction(state)) return false
   yield* ask(
     "deleteTopic",
     {},

@@ -61,7 +61,3 @@ export const newProducers = (): StrictProducers => ({
   transactional: new Map(),
   groups: new Map(),
 })
-
-/** A transaction may be open without a record. */
-export const hasOpenTransaction = ({ transactional }: StrictProducers): boolean =>
-  [...transactional.values()].some(({ open }) => open !== undefined)

@@ -7,8 +7,8 @@ import type { Kafka } from "../../config.ts"
 import { isUp } from "../../liveness.ts"
 import type { FetchMessage } from "../../messages.ts"
 import { brokerProcess, replicaName } from "../../names.ts"
+import type { ReplicaPair } from "../../replica/state.ts"
 import type { BrokerId, DataPlane, PartitionName, Replica, ReplicaFetcher } from "../../state.ts"
-import type { ReplicaPair } from "../participants.ts"
 
 /**
  * The oldest message of a kind about a partition that is on its way between two brokers. Messages about different

@@ -10,8 +10,8 @@ import { failTogether } from "../../replica/follower.variants.ts"
 import { logEnd } from "../../replica/log.ts"
 import { canRespondNow, serveFollowerFetch, updateFollower } from "../../replica/serve-follower.ts"
 import { servesRemovedReplicas } from "../../replica/serve-follower.variants.ts"
+import type { ReplicaPair } from "../../replica/state.ts"
 import type { BrokerId, DataPlane, ReplicaFetcher } from "../../state.ts"
-import type { ReplicaPair } from "../participants.ts"
 import {
   canDeliver,
   findAwaitingReplica,

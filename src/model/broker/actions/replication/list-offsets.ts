@@ -4,8 +4,8 @@ import { replicaName } from "../../names.ts"
 import { sendNextRequest } from "../../replica/follower.ts"
 import { truncateToRange } from "../../replica/out-of-range.ts"
 import { serveLogRange } from "../../replica/serve-follower.ts"
+import type { ReplicaPair } from "../../replica/state.ts"
 import type { DataPlane } from "../../state.ts"
-import type { ReplicaPair } from "../participants.ts"
 import {
   canDeliver,
   findAwaitingReplica,

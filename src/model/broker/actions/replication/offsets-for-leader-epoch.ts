@@ -3,9 +3,9 @@ import type { BrokerBehaviour, Kafka } from "../../config.ts"
 import { replicaName } from "../../names.ts"
 import { sendNextRequest } from "../../replica/follower.ts"
 import { serveEpochEnd } from "../../replica/serve-follower.ts"
+import type { ReplicaPair } from "../../replica/state.ts"
 import { truncateFollower } from "../../replica/truncation.ts"
 import type { DataPlane } from "../../state.ts"
-import type { ReplicaPair } from "../participants.ts"
 import {
   canDeliver,
   findAwaitingReplica,

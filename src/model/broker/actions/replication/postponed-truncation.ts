@@ -4,9 +4,9 @@ import { isUp } from "../../liveness.ts"
 import { replicaName } from "../../names.ts"
 import { postponesTruncation } from "../../replica/fetch-result.variants.ts"
 import { sendNextRequest } from "../../replica/follower.ts"
+import type { ReplicaPair } from "../../replica/state.ts"
 import { truncateFollower } from "../../replica/truncation.ts"
 import type { DataPlane } from "../../state.ts"
-import type { ReplicaPair } from "../participants.ts"
 
 /**
  * Older versions truncated a moment after they had received the diverging response. Current Kafka does both in one

@@ -9,8 +9,8 @@ import { isUp } from "../../liveness.ts"
 import { brokerProcess, replicaName } from "../../names.ts"
 import { buildLeaderInput } from "../../replica/leader-input.ts"
 import { logEnd } from "../../replica/log.ts"
+import type { ReplicaPair } from "../../replica/state.ts"
 import type { BrokerId, DataPlane, Leadership } from "../../state.ts"
-import type { ReplicaPair } from "../participants.ts"
 import { canDeliver, findMessage } from "./channels.ts"
 
 const cites = [

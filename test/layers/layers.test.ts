@@ -102,6 +102,46 @@ function inCycles(all: readonly Import[]): readonly Import[] {
   return left.length === all.length ? all : inCycles(left)
 }
 
+/** For an import between two folders of one parent, at any depth, those folders. `properties` and `tools` count as folders of `src`. */
+function betweenSiblings([from, to]: Import): readonly Import[] {
+  const [own = [], other = []] = [from, to].map((path) => path.split("/").slice(0, -1))
+  const depth = own.findIndex((name, at) => name !== other[at]) + 1
+  if (depth === 0 || depth > other.length) return []
+  return [[own.slice(0, depth).join("/"), other.slice(0, depth).join("/")]]
+}
+
+const listFolderCycles = (all: readonly Import[]): readonly string[] => [
+  ...new Set(inCycles(all.flatMap(betweenSiblings)).map(([from, to]) => `${from} imports ${to}`)),
+]
+
+test("no folders with the same parent import each other, directly or through a third", () => {
+  expect(listFolderCycles(imports)).toEqual([])
+})
+
+test.each([
+  ["src/support/secrets/a.ts", "../yaml/library.ts", "support/secrets imports support/yaml"],
+  [
+    "src/model/zookeeper/serving/a.ts",
+    "../peer/actions/index.ts",
+    "model/zookeeper/serving imports model/zookeeper/peer",
+  ],
+  ["properties/kafka/a.ts", "../kraft/index.ts", "properties/kafka imports properties/kraft"],
+  ["tools/chaos/cluster/real/a.ts", "../../search/check.ts", "tools/chaos/cluster imports tools/chaos/search"],
+])("an import in %s of %s makes a cycle of folders", (path, to, found) => {
+  expect(listFolderCycles(imports)).not.toContain(found)
+  expect(listFolderCycles([...imports, ...importsIn(path, `import type { A } from "${to}"`)])).toContain(found)
+})
+
+test("a cycle of three folders is found", () => {
+  const ring: readonly Import[] = [
+    ["a/b/one.ts", "a/c/one.ts"],
+    ["a/c/deep/two.ts", "a/d/one.ts"],
+    ["a/d/two.ts", "a/b/two.ts"],
+  ]
+  expect(listFolderCycles(ring)).toEqual(["a/b imports a/c", "a/c imports a/d", "a/d imports a/b"])
+  expect(listFolderCycles(ring.slice(1))).toEqual([])
+})
+
 // The linter rejects cycles everywhere, but lets those of types pass.
 test.each(["engine", "driver", "commands/check", "cli/check", "tools/chaos", "adapters"])(
   "no files of %s import each other's types",

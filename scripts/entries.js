@@ -1,7 +1,5 @@
 // The sources of the package's entries. They are in `tools`, which adds to the core. Without that folder, the core is built alone.
-import { existsSync } from "node:fs"
-
-const hasTools = existsSync(new URL("../tools", import.meta.url))
+import { hasTools } from "./has-tools.ts"
 
 /** The folder with `bin.ts` and `worker.ts`. */
 export const commandFolder = hasTools ? "tools" : "src/cli"

@@ -1,9 +1,8 @@
+import { isObject } from "../../src/engine/data.ts"
 import { QuorateError } from "../../src/support/errors.ts"
 
 /** What a reader takes: a state, or a simulation, which has one. */
 export type StateOrSimulation<S> = S | { readonly state: S }
-
-const isObject = (value: unknown): value is object => typeof value === "object" && value !== null
 
 /** The state itself. Test runners do not check types, so anything else gets an error that names the reader. */
 export function unwrapState<S extends object>(caller: string, given: StateOrSimulation<S>): S {

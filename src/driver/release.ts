@@ -1,6 +1,7 @@
 // Gives a model's configuration the rules of a Kafka or ZooKeeper release, from its profile in `spec/profiles`.
 
 import { systems } from "../../properties/systems.ts"
+import { systemOf } from "../formats/spec/kafka-mode.ts"
 import { isSwitchedOff } from "../formats/spec/optional-part.ts"
 import { applyOverrides, type Override } from "../formats/spec/overrides.ts"
 import { type ResolvedProfile, resolveProfile } from "../formats/spec/profiles.ts"
@@ -47,13 +48,13 @@ export interface ClusterRelease {
 
 /** The version of Kafka whose rules apply. Undefined for the latest. */
 export function findKafkaVersion({ profiles, metadata }: ClusterRelease): string | undefined {
-  const found = profiles?.kafka && findReleaseProfile(metadata.kind === "kraft" ? "kraft" : "cluster", profiles.kafka)
+  const found = profiles?.kafka && findReleaseProfile(systemOf(metadata.kind), profiles.kafka)
   return typeof found === "object" ? found.profile.version : undefined
 }
 
 /** A configuration of the model with the rules of the versions that a cluster runs. */
 export function withReleaseRules<C>({ profiles = {}, metadata }: ClusterRelease, config: C): C {
-  const system = metadata.kind === "kraft" ? "kraft" : "cluster"
+  const system = systemOf(metadata.kind)
   const ofEnsemble = metadata.kind === "kraft" ? [] : readProfileOverrides("zookeeper", profiles.zookeeper)
   const ofKafka = readProfileOverrides(system, profiles.kafka).filter(
     (rule) => !isUnclean(rule) && !isSwitchedOff(findBuiltInSystem(system), config, rule.path),

@@ -3,9 +3,10 @@
 // A trie leads from the names and values of a record, in the order in which it lists them, to its form. So a known value costs two
 // look-ups a field, and no text is built for it.
 
+import { isPlainRecord } from "../support/collections.ts"
 import { isObject, toCanonicalJson } from "./data.ts"
 import { draftNodeOf } from "./draft/draft-node.ts"
-import { isPlainData, isPlainRecord } from "./intern.ts"
+import { isPlainData } from "./intern.ts"
 
 export interface CanonicalForm {
   /** An equal value, frozen and with sorted keys. */

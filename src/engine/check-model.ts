@@ -1,8 +1,9 @@
 // Validates a user's model and properties before they run, with messages that say how to fix each mistake.
 
+import { isPlainRecord } from "../support/collections.ts"
 import { QuorateError } from "../support/errors.ts"
 import { findIntendedName } from "../support/similar-names.ts"
-import { explainNotPlain, explainNotState, isPlainRecord } from "./intern.ts"
+import { explainNotPlain, explainNotState } from "./intern.ts"
 import { type Action, type ActionKind, type Components, componentsOf, type Model } from "./model.ts"
 import type { LeadsTo, Property } from "./property.ts"
 import { describeValue } from "./return-values.ts"

@@ -2,9 +2,10 @@
 // that the order of insertion does not create different states. In an exhaustive search, such an array may be a view
 // with one component for each item (memo/item-views.ts). The functions here then go through its `ItemStore`.
 
+import { isPlainRecord } from "../support/collections.ts"
 import { type CanonicalForm, canonicalFormOf, compareRanks, type Rank, rankOf } from "./canonical.ts"
 import { isObject, sameData } from "./data.ts"
-import { explainNotState, isPlainRecord } from "./intern.ts"
+import { explainNotState } from "./intern.ts"
 import { listRanks, withoutDraft } from "./sorted-ranks.ts"
 
 type FieldOf<T> = T extends unknown ? keyof T : never

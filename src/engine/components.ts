@@ -2,9 +2,9 @@
 // state, such as `brokers.1`, gets the number of its value, and the list of those numbers identifies the state. The
 // searches use the similar rows of memo/catalogue.ts instead, which can also be turned back into states.
 
-import { cached } from "../support/collections.ts"
+import { cached, isPlainRecord } from "../support/collections.ts"
 import { notARecordError, notDataError, wrongKeysError } from "./check-model.ts"
-import { isPlainRecord, newValueInterner } from "./intern.ts"
+import { newValueInterner } from "./intern.ts"
 import { componentsOf, type Model } from "./model.ts"
 
 /** The numbers of a state's components, by slot. 0, or nothing at the end, where the state does not have the component. */

@@ -1,7 +1,7 @@
 // Freezes, compares and prints plain JSON data, of which all states and choices consist.
 
+import { isPlainRecord } from "../support/collections.ts"
 import { isView } from "./getter-record.ts"
-import { isPlainRecord } from "./intern.ts"
 
 /** Whether this is an object or an array. */
 export const isObject = (value: unknown): value is object => typeof value === "object" && value !== null

@@ -5,9 +5,10 @@
 // 2. No step property and no goal sees a step from the root.
 // 3. The reports of the engines do not count it.
 
+import { isPlainRecord } from "../support/collections.ts"
 import { QuorateError } from "../support/errors.ts"
 import { toCanonicalJson } from "./data.ts"
-import { explainNotState, isPlainRecord } from "./intern.ts"
+import { explainNotState } from "./intern.ts"
 import { type Action, action, isOutOfBudget, type Model } from "./model.ts"
 import type { ExhaustiveReport } from "./report.ts"
 

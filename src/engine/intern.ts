@@ -1,3 +1,5 @@
+import { isPlainRecord } from "../support/collections.ts"
+
 // Gives equal values equal numbers, for components.ts. It also has the tests for plain JSON data that the whole engine
 // uses, and the messages for a value that is none, such as a `Map` in a state.
 
@@ -72,14 +74,6 @@ export function newValueInterner(): ValueInterner {
 
 /** The length says where a string ends, which is quicker than to escape it. */
 const prefixLength = (text: string): string => `${text.length}"${text}`
-
-/** Whether this is a plain object, and not an array, a Map, a Date or an instance of a class. */
-export function isPlainRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  if (typeof value !== "object" || value === null || Array.isArray(value)) return false
-  const prototype: unknown = Object.getPrototypeOf(value)
-  // In Jest, `structuredClone` returns objects of another realm, which has its own Object.prototype.
-  return prototype === null || prototype === Object.prototype || Object.getPrototypeOf(prototype) === null
-}
 
 const advice: Readonly<Record<string, string>> = {
   "is a Set": ". Use an array with Quorate's set or bag: set.add(draft.messages, message)",

@@ -5,9 +5,9 @@
 // 2. An item counts as passed only while all of that has the same value as when it was read. States may come in any order.
 // 3. No view is used for two checks. A cache that goes by the identity of a view would hide reads.
 
+import { isPlainRecord } from "../support/collections.ts"
 import { sameData } from "./data.ts"
 import type { ItemCheck } from "./find-in-each.ts"
-import { isPlainRecord } from "./intern.ts"
 import { writtenBetween } from "./large-records.ts"
 import type { Where } from "./where.ts"
 

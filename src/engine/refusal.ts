@@ -1,9 +1,9 @@
 // Explains why a step of a trace cannot be replayed, which usually means that the trace was edited or the model has
 // changed. It tells an unknown action, an unknown choice and a false guard apart, and lists what is possible instead.
 
+import { isPlainRecord } from "../support/collections.ts"
 import { findIntendedName, listNearest } from "../support/similar-names.ts"
 import { toCanonicalJson } from "./data.ts"
-import { isPlainRecord } from "./intern.ts"
 import { type Action, isOutOfBudget, type Model, type Step } from "./model.ts"
 import { recordReads, type StateRead } from "./reads.ts"
 import { findStep, listEnabledSteps, listSteps } from "./walk.ts"

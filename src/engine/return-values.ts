@@ -3,12 +3,12 @@
 // object counts as the next state only if it has the state's keys, and one with nearly those keys is reported as a
 // mistake.
 
+import { isPlainRecord } from "../support/collections.ts"
 import { editDistance } from "../support/similar-names.ts"
 import { isObject, sameData } from "./data.ts"
 import { assignment } from "./draft/assignment.ts"
 import { backingOf } from "./draft/draft-node.ts"
 import { rootKey } from "./initial-states.ts"
-import { isPlainRecord } from "./intern.ts"
 import type { Action, Visible } from "./model.ts"
 import type { Where } from "./property.ts"
 import { countEffect, countGuard } from "./work.ts"

@@ -1,4 +1,3 @@
-import { isPlainRecord } from "../engine/intern.ts"
 import { customOrigin, withOrigin } from "../formats/spec/model-origin.ts"
 import {
   type ModelWithProperties,
@@ -7,7 +6,7 @@ import {
   type SettingValues,
   toSettingsSchema,
 } from "../formats/spec/own-settings.ts"
-import { mapValues } from "../support/collections.ts"
+import { isPlainRecord, mapValues } from "../support/collections.ts"
 import { QuorateError } from "../support/errors.ts"
 import { checkOptionNames } from "../support/known-options.ts"
 

@@ -23,6 +23,14 @@ export function* mapLazily<T, U>(items: Iterable<T>, change: (item: T) => U): It
 export const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null && !Array.isArray(value)
 
+/** Whether this is a plain object, and not an array, a Map, a Date or an instance of a class. */
+export function isPlainRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+  if (!isRecord(value)) return false
+  const prototype: unknown = Object.getPrototypeOf(value)
+  // In Jest, `structuredClone` returns objects of another realm, which has its own Object.prototype.
+  return prototype === null || prototype === Object.prototype || Object.getPrototypeOf(prototype) === null
+}
+
 /** Leaves out the options that were not given, so that they replace no default. */
 export const omitUndefined = <T extends object>(options: { readonly [K in keyof T]?: T[K] | undefined }): T =>
   Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined)) as T

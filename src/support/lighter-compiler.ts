@@ -1,10 +1,16 @@
 import { setFlagsFromString } from "node:v8"
 
-/** Each flag with its value for generated runs, and V8's default. */
-const flags = [
-  ["--max-inlined-bytecode-size-cumulative", 350, 920],
-  ["--invocation-count-for-turbofan", 12_000, 3_000],
-] as const
+/** The flags with which V8's optimising compiler does less work, each with that value and with V8's default. */
+const flags = {
+  inlining: { name: "--max-inlined-bytecode-size-cumulative", lighter: 350, usual: 920 },
+  delay: { name: "--invocation-count-for-turbofan", lighter: 12_000, usual: 3_000 },
+} as const
+
+/** Gives a flag its lighter value for the rest of the process. */
+export function lightenCompiler(flag: keyof typeof flags): void {
+  const { name, lighter } = flags[flag]
+  setFlagsFromString(`${name}=${lighter}`)
+}
 
 /**
  * Does some work while V8 optimises later and inlines less. Each new cluster brings objects of new shapes, so optimised code is often
@@ -12,11 +18,13 @@ const flags = [
  * it was started with is left alone, and the others get their defaults back.
  */
 export function withLighterCompiler<T>(work: () => T): T {
-  const free = flags.filter(([name]) => !process.execArgv.some((given) => given.replaceAll("_", "-").startsWith(name)))
-  for (const [name, value] of free) setFlagsFromString(`${name}=${value}`)
+  const free = Object.values(flags).filter(
+    ({ name }) => !process.execArgv.some((given) => given.replaceAll("_", "-").startsWith(name)),
+  )
+  for (const { name, lighter } of free) setFlagsFromString(`${name}=${lighter}`)
   try {
     return work()
   } finally {
-    for (const [name, , usual] of free) setFlagsFromString(`${name}=${usual}`)
+    for (const { name, usual } of free) setFlagsFromString(`${name}=${usual}`)
   }
 }

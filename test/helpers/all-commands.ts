@@ -1,10 +1,10 @@
+import { hasTools } from "../../scripts/has-tools.ts"
 import { coreCommands, nameCommand } from "../../src/cli/commands.ts"
 import type { Io } from "../../src/cli/io.ts"
 import { main, type ProgramParts } from "../../src/cli/main.ts"
 import * as gate from "../../src/cli/survive/gate.ts"
 import * as deployment from "../../src/deployment/index.ts"
 import * as incidents from "../../src/incidents/index.ts"
-import { hasTools } from "../setup/compiled.ts"
 
 export const commands = hasTools ? (await import("../../tools/commands.ts")).commands : coreCommands
 

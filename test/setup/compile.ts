@@ -6,7 +6,8 @@ import { fileURLToPath, pathToFileURL } from "node:url"
 import { transform } from "esbuild"
 import type { Plugin } from "vitest/config"
 import type { TestProject } from "vitest/node"
-import { compiled, compiledFolder, hasTools } from "./compiled.ts"
+import { hasTools } from "../../scripts/has-tools.ts"
+import { compiled, compiledFolder } from "./compiled.ts"
 
 const self = fileURLToPath(import.meta.url)
 const root = dirname(compiledFolder)

@@ -1,12 +1,8 @@
-import { existsSync } from "node:fs"
 import { join, relative, resolve } from "node:path"
 import { packageRoot } from "../../src/support/package-root.ts"
 
 /** `compile.ts` fills this folder before the tests. */
 export const compiledFolder: string = join(packageRoot, ".compiled")
-
-/** The tests of the core also run with `tools` deleted. */
-export const hasTools: boolean = existsSync(join(packageRoot, "tools"))
 
 /** The file that Node can load in place of a module of the project. */
 export const compiled = (source: string): string =>

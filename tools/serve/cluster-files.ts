@@ -12,6 +12,7 @@ import { settingOf } from "../../src/deployment/interpret/values.ts"
 import { brokersOf, type ClusterLayout, canExist, isEnsemble, votersOf } from "../../src/deployment/layout.ts"
 import { withPrintableErrors } from "../../src/deployment/read-clusters.ts"
 import { findKafkaVersion, findReleaseProfile } from "../../src/driver/release.ts"
+import { systemOf } from "../../src/formats/spec/kafka-mode.ts"
 import { QuorateError } from "../../src/support/errors.ts"
 import { formatCount, formatList } from "../../src/support/text.ts"
 import { collectSettings, type GivenBrokerSetting } from "./given-settings.ts"
@@ -70,7 +71,7 @@ function chooseCluster(inputs: readonly ClusterInput[], { brokers, kafka }: Clus
   if (isEnsemble(cluster.layout))
     refuse("expected the files of Kafka, found only ZooKeeper. To serve that, add --zookeeper N")
   // A release that cannot run the files' quorum still gives the served cluster its rules.
-  const system = cluster.layout.metadata.kind === "kraft" ? "kraft" : "cluster"
+  const system = systemOf(cluster.layout.metadata.kind)
   const canRun = kafka !== undefined && typeof findReleaseProfile(system, kafka) !== "string"
   return (canRun && interpretInputs(inputs, { brokers, kafka })[0]) || cluster
 }

@@ -1,5 +1,6 @@
+import { type ReleaseMode } from "../../formats/spec/kafka-mode.ts"
 import { listProfileNames } from "../../formats/spec/profiles.ts"
-import { modesIn, type ProductRelease, productNames, type ReleaseMode } from "../../formats/spec/release-bugs.ts"
+import { modesIn, type ProductRelease, productNames } from "../../formats/spec/release-bugs.ts"
 import { parseReleaseName } from "../../formats/spec/release-names.ts"
 import { compareVersions, releaseLineOf } from "../../formats/spec/versions.ts"
 import { QuorateError } from "../../support/errors.ts"

@@ -1,4 +1,5 @@
 import { evidenceKinds } from "../../formats/spec/bug-evidence.ts"
+import { systemOf } from "../../formats/spec/kafka-mode.ts"
 import {
   affects,
   type CatalogueBug,
@@ -24,7 +25,7 @@ export interface BugsReport {
 const screenLines = 40
 
 function describeEvidence({ product, version, mode = modesIn(version).at(-1) }: ProductRelease): string {
-  const system = product === "zookeeper" ? product : mode === "kraft" ? "kraft" : "cluster"
+  const system = product === "zookeeper" ? product : systemOf(mode ?? "zookeeper")
   return findEvidence(`${product}-${version}`, system).backing
 }
 

@@ -1,8 +1,7 @@
 // Wraps each function of a user's module in `markCalls`, which records its label while it runs. So the main thread can
 // name the function that hangs or calls `process.exit`.
 import { isObject } from "../../engine/data.ts"
-import { isPlainRecord } from "../../engine/intern.ts"
-import { mapValues } from "../../support/collections.ts"
+import { isPlainRecord, mapValues } from "../../support/collections.ts"
 import { markCalls, type UserFunction } from "../process/module-host.ts"
 
 /** Copies a module's validated exports, so that an error can name the function that exits or never returns. Data stays as it is. */

@@ -1,3 +1,4 @@
+import { escapeMarkup } from "../../support/markup.ts"
 import { maskSecrets } from "../../support/secrets/known.ts"
 
 export interface JunitCase {
@@ -36,7 +37,7 @@ function countCases(cases: readonly JunitCase[]): Attributes {
 function formatCaseLines({ name, checks, outcome, details }: JunitCase, classname: string): readonly string[] {
   const tag = outcome?.tag ?? "system-out"
   const attributes = outcome === undefined ? {} : { message: outcome.message }
-  const inner = `<${formatOpeningTag(tag, attributes)}>${escapeXml(details.join("\n"))}</${tag}>`
+  const inner = `<${formatOpeningTag(tag, attributes)}>${toXmlText(details.join("\n"))}</${tag}>`
   const isPlain = outcome === undefined && details.length === 0
   return element(
     "testcase",
@@ -53,10 +54,8 @@ const element = (tag: string, attributes: Attributes, inner: readonly string[]):
     : [`<${formatOpeningTag(tag, attributes)}>`, ...inner.map((line) => `  ${line}`), `</${tag}>`]
 
 const formatOpeningTag = (tag: string, attributes: Attributes): string =>
-  [tag, ...Object.entries(attributes).map(([name, value]) => `${name}="${escapeXml(String(value))}"`)].join(" ")
+  [tag, ...Object.entries(attributes).map(([name, value]) => `${name}="${toXmlText(String(value))}"`)].join(" ")
 
 /** XML has no way to write most control characters, half a surrogate pair, U+FFFE or U+FFFF. */
-const escapeXml = (text: string): string =>
-  maskSecrets(text)
-    .replaceAll(/[^\P{Cc}\n\t]|[\p{Cs}\ufffe\uffff]/gu, "\ufffd")
-    .replaceAll(/[&<>"\t]/g, (sign) => `&#${sign.charCodeAt(0)};`)
+const toXmlText = (text: string): string =>
+  escapeMarkup(maskSecrets(text).replaceAll(/[^\P{Cc}\n\t]|[\p{Cs}\ufffe\uffff]/gu, "\ufffd"))

@@ -6,6 +6,7 @@ import { join } from "node:path"
 import type { PageData, RenderedPage } from "../../page/page-data.ts"
 import { cached } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
+import { escapeMarkup } from "../../support/markup.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { maskSecrets } from "../../support/secrets/known.ts"
 import { maskData } from "../../support/secrets/mask.ts"
@@ -39,7 +40,7 @@ export function renderPage(page: Page, tool = ""): string {
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
 <meta http-equiv="Content-Security-Policy" content="${policy}">
-<title>${escapeHtml(data.title)}</title>
+<title>${escapeMarkup(data.title)}</title>
 <style>${style}</style>
 </head>
 <body>
@@ -50,9 +51,6 @@ ${browserScript === undefined ? "" : scripts}</body>
 }
 
 const hashOf = (text: string): string => `'sha256-${createHash("sha256").update(text).digest("base64")}'`
-
-const escapeHtml = (text: string): string =>
-  text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;")
 
 function loadPageCode(tool: string): PageCode {
   buildInClone(tool)

@@ -2,6 +2,7 @@ import Module from "node:module"
 import { join } from "node:path"
 import { setFlagsFromString } from "node:v8"
 import { userCacheFolder } from "../../support/cache-folder.ts"
+import { lightenCompiler } from "../../support/lighter-compiler.ts"
 
 /**
  * Makes V8 inline less, in all threads. Each thread has its code compiled again, and with V8's default of 920 bytes the compiler
@@ -9,7 +10,7 @@ import { userCacheFolder } from "../../support/cache-folder.ts"
  * because Node cannot use the cache of its own modules afterwards.
  */
 export function compileQuickly(): void {
-  setFlagsFromString("--max-inlined-bytecode-size-cumulative=350")
+  lightenCompiler("inlining")
 }
 
 /**
@@ -17,7 +18,7 @@ export function compileQuickly(): void {
  * Call this after the program has loaded too.
  */
 export function compileLate(): void {
-  setFlagsFromString("--invocation-count-for-turbofan=12000")
+  lightenCompiler("delay")
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { Survival } from "../../commands/survive/survival.ts"
 import type { ReleaseBugs } from "../../deployment/known-bugs.ts"
+import { systemOf } from "../../formats/spec/kafka-mode.ts"
 import { joinTruncated } from "../../support/nearest.ts"
 import { nameEvidence } from "../print/bug-evidence-text.ts"
 import { describeRules } from "../print/evidence.ts"
@@ -11,7 +12,7 @@ export function describeRelease(
 ): readonly string[] {
   if (system === "zookeeper") return [describeEnsemble(releaseDefects, program)]
   if (profiles?.kafka === undefined) return []
-  const rules = describeRules(profiles.kafka, metadata.kind === "kraft" ? "kraft" : "cluster")
+  const rules = describeRules(profiles.kafka, systemOf(metadata.kind))
   if (!releaseDefects?.defects.length) return [rules]
   const { release } = releaseDefects
   return [

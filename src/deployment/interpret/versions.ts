@@ -2,6 +2,7 @@
 
 import type { ReleaseProfiles } from "../../driver/release.ts"
 import { findReleaseProfile } from "../../driver/release.ts"
+import { systemOf } from "../../formats/spec/kafka-mode.ts"
 import { parseReleaseName } from "../../formats/spec/release-names.ts"
 import { compareVersions } from "../../formats/spec/versions.ts"
 import { QuorateError } from "../../support/errors.ts"
@@ -33,7 +34,7 @@ export function chooseProfiles(
   { kind }: MetadataQuorum,
   interpretation: Interpretation,
 ): ReleaseProfiles | undefined {
-  const system = kind === "kraft" ? "kraft" : "cluster"
+  const system = systemOf(kind)
   // The last release that refuses all writes if the minimum is above the copies.
   const release = overrides.kafka ?? interpretation.pickExtreme(["release"], { worst: "3.6" })
   const kafka =

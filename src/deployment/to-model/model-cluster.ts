@@ -3,6 +3,7 @@
 // 1. What the files leave out has Kafka's default for their release, never that of the model.
 // 2. Whatever the model cannot have gets a note. If a pass would then be untrue of the real cluster, it gets a doubt.
 
+import { systemOf } from "../../formats/spec/kafka-mode.ts"
 import type { InterpretedCluster } from "../interpret/interpret.ts"
 import { type ClusterLayout, isEnsemble } from "../layout.ts"
 import { convertKafka } from "./kafka.ts"
@@ -17,7 +18,7 @@ export interface ModelCluster extends ConfigPart {
 }
 
 export const modelOf = (layout: ClusterLayout): ModelCluster["model"] =>
-  isEnsemble(layout) ? "zookeeper" : layout.metadata.kind === "kraft" ? "kraft" : "cluster"
+  isEnsemble(layout) ? "zookeeper" : systemOf(layout.metadata.kind)
 
 export function toModelCluster(cluster: InterpretedCluster, use: ClusterUse): ModelCluster {
   const model = modelOf(cluster.layout)

@@ -1,6 +1,7 @@
 // Builds the model that follows one topic of a recording: a cluster of the recorded size, with the release's rules.
 
 import { toCanonicalJson } from "../../engine/data.ts"
+import { systemOf } from "../../formats/spec/kafka-mode.ts"
 import { applyOverrides, parseOverride } from "../../formats/spec/overrides.ts"
 import * as kraft from "../../model/kraft/index.ts"
 import type { Rules } from "../../model/rules.ts"
@@ -9,7 +10,7 @@ import { cached } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { findBuiltInSystem, findReleaseProfile, withReleaseRules } from "../release.ts"
 import { createKafkaModel, type KafkaConfig, type KafkaModel } from "./kafka-model.ts"
-import { type ClusterShape, systemOf } from "./recording.ts"
+import { type ClusterShape } from "./recording.ts"
 
 /** Every topic of a recording has a model of its own, and has this name there. */
 export const modelTopic = "orders"

@@ -34,9 +34,6 @@ export interface ClusterShape {
 /** The ids of the brokers, in ascending order. */
 export const brokerIdsOf = ({ brokers, brokerIds }: ClusterShape): readonly number[] => brokerIds ?? upTo(brokers)
 
-/** The model that has a mode of Kafka. */
-export const systemOf = (mode: ClusterShape["mode"]): "kraft" | "cluster" => (mode === "kraft" ? "kraft" : "cluster")
-
 /**
  * `stop` is a controlled shutdown. `start-empty` has a new disk. A `pause` outlasts the session, and ends with
  * `resume`.

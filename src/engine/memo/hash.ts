@@ -1,8 +1,8 @@
 // Hashes the values of components. The hash of a state is the XOR of those of its components, each combined with the
 // name of its place (`hashAt`). The hashes depend only on the data, so threads and shards can compare them.
 
+import { isPlainRecord } from "../../support/collections.ts"
 import { notDataError } from "../check-model.ts"
-import { isPlainRecord } from "../intern.ts"
 
 /** Two 32-bit hashes. Together they identify a value with very high probability. */
 export interface ValueHash {
@@ -24,7 +24,7 @@ function murmur(text: string, seed: number): number {
 }
 
 /** Spreads the bits of a number (MurmurHash3's finaliser). */
-function mixBits(bits: number): number {
+export function mixBits(bits: number): number {
   let hash = bits
   hash ^= hash >>> 16
   hash = Math.imul(hash, 0x85ebca6b)

@@ -5,13 +5,12 @@
 // replaced, as a constant would be. The runs are seeded, so all threads and machines choose the same.
 
 import type { Draft } from "immer"
-import { cached } from "../../support/collections.ts"
+import { cached, isPlainRecord } from "../../support/collections.ts"
 import { isOutside } from "../constraint.ts"
 import { isObject } from "../data.ts"
 import { draftNodeOf } from "../draft/draft-node.ts"
 import { applyEffect } from "../draft/index.ts"
 import { isRoot } from "../initial-states.ts"
-import { isPlainRecord } from "../intern.ts"
 import type { EnabledStep, Model } from "../model.ts"
 import { runEffect } from "../return-values.ts"
 import { newSeededChoice } from "../seeded-choice.ts"

@@ -1,4 +1,4 @@
-import { isPlainRecord } from "../intern.ts"
+import { isPlainRecord } from "../../support/collections.ts"
 import { componentsOf, type Model } from "../model.ts"
 import { byItem, countItems } from "./items.ts"
 

@@ -3,7 +3,9 @@
  * that are stacked or overlaid, so only `stackRows` deals with vertical positions. Text cannot be measured without a
  * browser, so lines are wrapped by an estimated letter width.
  */
+
 import type { Summary } from "../../engine/index.ts"
+import { escapeMarkup } from "../../support/markup.ts"
 import { wrapText } from "../../support/text.ts"
 import { type DrawnArrow, locateArrow, locateTrack, type MessageTrack } from "./arrows.ts"
 import {
@@ -89,7 +91,7 @@ export function renderSvg(picture: TraceDiagram<DrawnStep>, caption: DiagramCapt
   const { height, elements } = stackRows([title, body, ...ending, legend, gap(legend.height > 0 ? 8 : 0)])
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img">`,
-    `<title>${escapeXml(caption.says)}</title>`,
+    `<title>${toSvgText(caption.says)}</title>`,
     style,
     `<rect class="paper" x="0.5" y="0.5" width="${width - 1}" height="${height - 1}" rx="8"/>`,
     ...lanes.map((_, at) => `<path class="life" d="M${middleOf(at)} ${title.height}v${body.height - 8}"/>`),
@@ -238,10 +240,7 @@ function stackRows(rows: readonly Row[]): Row {
 }
 
 const text = (words: string, x: number, y: number, classes: string): string =>
-  `<text class="${classes}" x="${x}" y="${y}">${escapeXml(words)}</text>`
+  `<text class="${classes}" x="${x}" y="${y}">${toSvgText(words)}</text>`
 
 /** XML has no way to write most control characters. */
-const escapeXml = (words: string): string =>
-  words
-    .replaceAll(/[\p{Cc}\p{Cs}\uFFFE\uFFFF]/gu, " ")
-    .replaceAll(/[<>&]/g, (character) => `&#${character.charCodeAt(0)};`)
+const toSvgText = (words: string): string => escapeMarkup(words.replaceAll(/[\p{Cc}\p{Cs}\uFFFE\uFFFF]/gu, " "))

@@ -4,8 +4,9 @@
  */
 import { checkActions, checkProperties } from "../../engine/check-model.ts"
 import type { Action } from "../../engine/index.ts"
-import { explainNotState, isPlainRecord } from "../../engine/intern.ts"
+import { explainNotState } from "../../engine/intern.ts"
 import { describeValue } from "../../engine/return-values.ts"
+import { isPlainRecord } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { type AppliedExtension, propertiesByName, type SystemExtension } from "./system.ts"
 

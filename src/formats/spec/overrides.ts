@@ -3,7 +3,7 @@
  * is validated by the same schema as a file, and each error names the override that has caused it.
  */
 
-import { cached } from "../../support/collections.ts"
+import { cached, isRecord } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import { type DataPath, formatPath } from "../../support/problem.ts"
@@ -140,9 +140,8 @@ function set(data: unknown, { text, path, value }: Override, shape: SchemaShape,
 function createParents(data: unknown, path: DataPath, shape: SchemaShape): void {
   for (let end = 1; end < path.length; end += 1) {
     const above = partAt(data, path.slice(0, end - 1))
-    const isMap = typeof above === "object" && above !== null && !Array.isArray(above)
     const name = String(path[end - 1])
-    if (!isMap || Object.hasOwn(above, name) || name === "__proto__") continue
+    if (!isRecord(above) || Object.hasOwn(above, name) || name === "__proto__") continue
     const mayBe = shapesAt(shape, path.slice(0, end)).some(({ type }) => type === "object")
     if (mayBe) Object.assign(above, { [name]: {} })
   }
@@ -158,8 +157,7 @@ export function removeAt(data: unknown, path: DataPath): void {
 function isThere(data: unknown, path: DataPath, shape: SchemaShape): boolean {
   if (partAt(data, path) !== undefined) return true
   const parent = partAt(data, path.slice(0, -1))
-  const isMap = typeof parent === "object" && parent !== null && !Array.isArray(parent)
-  return isMap && path.at(-1) !== "__proto__" && shapesAt(shape, path).length > 0
+  return isRecord(parent) && path.at(-1) !== "__proto__" && shapesAt(shape, path).length > 0
 }
 
 function unknownKeyError(

@@ -144,6 +144,6 @@ function withProfile({ value: written, issues }: z.core.ParsePayload, system: Sy
 /** A copy with a value at a path. A part of the wrong type stays, so that the schema reports it. */
 export function withValue(data: unknown, [key, ...rest]: DataPath, value: unknown): unknown {
   if (key === undefined) return value
-  if (data !== undefined && (typeof data !== "object" || data === null || Array.isArray(data))) return data
+  if (data !== undefined && !isRecord(data)) return data
   return { ...data, [key]: withValue(partAt(data, [key]), rest, value) }
 }

@@ -3,16 +3,16 @@
  * the tickets that the rules in `spec/rules` mention. A rule "hides" a bug if the model simplifies that rule so much
  * that it cannot show the bug.
  */
+
 import { join } from "node:path"
 import { groupBy } from "../../support/collections.ts"
 import { type AffectedReleases, hasBug, listFixes, parseAffected } from "./affected.ts"
 import { type EvidenceKind, findEvidenceKind } from "./bug-evidence.ts"
 import type { Bug, OutOfScopeBug } from "./bugs.ts"
 import { worstFirst } from "./impact.ts"
+import type { ReleaseMode } from "./kafka-mode.ts"
 import { type FormerBehaviour, hiddenBy, readRules, type SpecRule } from "./rules.ts"
 import { compareVersions } from "./versions.ts"
-
-export type ReleaseMode = "kraft" | "zookeeper"
 
 /** What somebody runs. Without a mode, a release of Kafka stands for all the modes that it has. */
 export interface ProductRelease {

@@ -3,6 +3,7 @@
  * own setting names, or both, as in `kafka.topics.orders.min.insync.replicas`. A dot may separate keys or be part of a
  * name, so the schema and the existing topics decide how the text is split.
  */
+import { isRecord } from "../../support/collections.ts"
 import { normaliseName } from "../../support/nearest.ts"
 import type { DataPath } from "../../support/problem.ts"
 import { keysAt, type SchemaShape, shapesAt } from "../../support/shape.ts"
@@ -44,11 +45,10 @@ export function resolveSetPath(text: string, definition: Definition): Target {
 
 /** Whether a value can stand at a place at all: no topic is a number. */
 function isFor({ path, found }: Target, { shape, value }: Definition): boolean {
-  const isMap = typeof value === "object" && !Array.isArray(value)
   const takesFields = shapesAt(shape, path).every(
     ({ type, additionalProperties: any }) => type === "object" && typeof any !== "object",
   )
-  return found !== undefined || isMap || !takesFields
+  return found !== undefined || value === null || isRecord(value) || !takesFields
 }
 
 /** A setting of the real system without the part that it belongs to: `--set min.insync.replicas=1`. */

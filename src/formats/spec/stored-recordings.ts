@@ -4,6 +4,7 @@ import { existsSync, readdirSync } from "node:fs"
 import { join } from "node:path"
 import * as z from "zod"
 import { readHead } from "../stored/recording-lines.ts"
+import { systemOf } from "./kafka-mode.ts"
 
 /** A recording that the package keeps. The tests compare the model with it. */
 export interface StoredRecording {
@@ -20,8 +21,6 @@ const head = z.object({
   cluster: z.object({ release: z.string(), mode: z.enum(["kraft", "zookeeper"]).optional() }),
 })
 
-const modelOfMode = { kraft: "kraft", zookeeper: "cluster" } as const
-
 export function listStoredRecordings(root: string): readonly StoredRecording[] {
   const folder = join(root, "spec", "tapes")
   const names = existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: "utf8" }) : []
@@ -31,6 +30,6 @@ export function listStoredRecordings(root: string): readonly StoredRecording[] {
     .map((name) => {
       const file = join(folder, name)
       const { release, mode } = readHead(file, head).cluster
-      return { name, file, release, system: mode === undefined ? "zookeeper" : modelOfMode[mode] }
+      return { name, file, release, system: mode === undefined ? "zookeeper" : systemOf(mode) }
     })
 }

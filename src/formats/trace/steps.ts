@@ -1,4 +1,5 @@
 import type { Step } from "../../engine/index.ts"
+import { isRecord } from "../../support/collections.ts"
 import { formatData } from "../../support/text.ts"
 import type { StateChanges } from "./changes.ts"
 import type { TraceStep } from "./trace.ts"
@@ -22,7 +23,7 @@ export function formatStepLines(
 /** A step in words: `CrashBroker broker 1`. */
 export function formatTraceStep({ action, choice }: Step): string {
   if (choice === null || choice === undefined) return action
-  if (typeof choice !== "object" || Array.isArray(choice)) return `${action} ${formatData(choice)}`
+  if (!isRecord(choice)) return `${action} ${formatData(choice)}`
   const parts = Object.entries(choice).map(([name, value]) => `${name} ${formatData(value)}`)
   return [action, parts.join(", ")].filter((part) => part !== "").join(" ")
 }

@@ -1,7 +1,7 @@
 // Takes secrets out of a configuration that is stored, and must still be read afterwards. No model uses their values.
 
+import { isPlainRecord } from "../collections.ts"
 import { findSecretsInText, hidden, isSecretSetting, splitAtSecrets } from "./find.ts"
-import { isPlainObject } from "./mask.ts"
 
 const hideIn = (text: string): string =>
   splitAtSecrets(text, findSecretsInText(text))
@@ -16,6 +16,6 @@ const dropFromValue = (name: string, value: string | number): string | number =>
 export function dropSecrets<T>(data: T, name = ""): T {
   if (typeof data === "string" || typeof data === "number") return dropFromValue(name, data) as T
   if (Array.isArray(data)) return data.map((item) => dropSecrets(item, name)) as T
-  if (!isPlainObject(data)) return data
+  if (!isPlainRecord(data)) return data
   return Object.fromEntries(Object.entries(data).map(([key, part]) => [key, dropSecrets(part, key)])) as T
 }

@@ -1,5 +1,6 @@
 // Replaces given secrets in texts and in data, however they are escaped, wrapped or cut.
 
+import { isPlainRecord } from "../collections.ts"
 import { hidden, isSecretName, pieceLength, secretName } from "./find.ts"
 
 /** Replaces the secrets in a text with `***`. */
@@ -107,12 +108,8 @@ export function maskData<T>(data: T, mask: (text: string, field: string) => stri
     if (typeof value === "string")
       return isSecretName(field) ? mask(`password=${value}`, field).replace(/^.*?=/, "") : mask(value, field)
     if (Array.isArray(value)) return value.map((item) => copy(item, field))
-    if (!isPlainObject(value)) return value
+    if (!isPlainRecord(value)) return value
     return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, copy(item, name)]))
   }
   return copy(data, "") as T
 }
-
-export const isPlainObject = (value: unknown): value is object =>
-  Object.prototype.toString.call(value) === "[object Object]" &&
-  Object.getPrototypeOf(Object.getPrototypeOf(value) ?? Object.prototype) === null

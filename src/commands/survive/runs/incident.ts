@@ -1,6 +1,7 @@
 // Writes a run as an incident, so that `replay` shows it step by step, and `replay --real` runs it on real servers.
 
 import { type ClusterLayout, type LayoutServer, votersOf } from "../../../deployment/layout.ts"
+import { systemOf } from "../../../formats/spec/kafka-mode.ts"
 import { groupBy } from "../../../support/collections.ts"
 import type { OutageEvent, PartitionRun } from "./run.ts"
 import type { IncidentFile } from "./timeline-event.ts"
@@ -87,7 +88,7 @@ export function toIncident({ layout, replicas, placement, events, down }: Run): 
     else items.push([...translate(event)])
   }
   return {
-    model: kind === "kraft" ? "kraft" : "cluster",
+    model: systemOf(kind),
     config: { kafka, [kind]: { ...quorum, ...racksOf(votersOf(layout), seatOf) } },
     events: toItems(items),
     recovery: toItems([held.size > 0 || hasRacks ? ["heal"] : [], down.map((one) => start(one))]),

@@ -1,6 +1,7 @@
 // Makes the random decisions about an action depend on its name, and not on its position in the model. So a seed keeps
 // its runs when actions are reordered, or when one is added that is never enabled.
 
+import { mixBits } from "../../memo/hash.ts"
 import type { Action, ActionKind } from "../../model.ts"
 import type { RandomSource } from "./picker.ts"
 
@@ -37,13 +38,8 @@ export const hashName = (name: string): number =>
  */
 export const drawSalt = (random: RandomSource): number => random.nextInt(0, 2 ** 30 - 1)
 
-/** 32 random bits, from a salt and the hash of a name. This is the last step of MurmurHash3. */
-export function mixHash(salt: number, hash: number): number {
-  let bits = salt ^ hash
-  bits = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b)
-  bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35)
-  return bits ^ (bits >>> 16)
-}
+/** 32 random bits, from a salt and the hash of a name. */
+export const mixHash = (salt: number, hash: number): number => mixBits(salt ^ hash)
 
 /** A whole number from 0 up to `count`, which is not included. */
 export const numberBelow = (count: number, salt: number, { hash }: NamedAction): number =>

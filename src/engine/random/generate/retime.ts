@@ -1,7 +1,8 @@
 // Keeps the events of a trace (its faults, requests and repairs) in their order, and generates new protocol steps
 // between them.
+
+import { isPlainRecord } from "../../../support/collections.ts"
 import { sameData } from "../../data.ts"
-import { isPlainRecord } from "../../intern.ts"
 import type { EnabledStep, Model, Step } from "../../model.ts"
 import type { ModelWalk } from "../walk/walk.ts"
 import { type NamedAction, namedActions } from "./by-name.ts"

@@ -1,6 +1,6 @@
+import { isPlainRecord } from "../../../support/collections.ts"
 import { sameData, toCanonicalJson } from "../../data.ts"
 import { runSchedule } from "../../fair-schedule.ts"
-import { isPlainRecord } from "../../intern.ts"
 import type { Action, EnabledStep, Step } from "../../model.ts"
 import { initialState, listEnabledSteps } from "../../walk.ts"
 import { newChance, newSeededRandom } from "../generate/chance.ts"

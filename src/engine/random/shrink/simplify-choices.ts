@@ -1,5 +1,5 @@
+import { isPlainRecord } from "../../../support/collections.ts"
 import { sameData } from "../../data.ts"
-import { isPlainRecord } from "../../intern.ts"
 import type { EnabledStep } from "../../model.ts"
 import { listSteps } from "../../walk.ts"
 import type { FailingTrace, TraceTester } from "./trace-tester.ts"

@@ -1,7 +1,7 @@
 // A structural hash of immutable states, with which possible-states.ts finds duplicates. States with equal hashes are
 // still compared in full, so a collision costs only time.
 
-import { isPlainRecord } from "../../../engine/intern.ts"
+import { isPlainRecord } from "../../../support/collections.ts"
 
 /** A number for plain data that never changes. Equal values have the same, and others hardly ever. */
 export type HashFunction = (value: unknown) => number

@@ -89,7 +89,7 @@ describe("shrinking", () => {
     expect(how.clusters.length).toBeLessThanOrEqual(7)
   })
 
-  test("starts no more clusters than it may, and the story still shows the difference", async () => {
+  test("starts no more clusters than it may, and the timeline still shows the difference", async () => {
     const how = examination(1)
     const { rounds } = await shrinkRecording(how, recording, difference)
     expect(how.clusters).toHaveLength(1)
@@ -97,7 +97,7 @@ describe("shrinking", () => {
     expect(differencesIn(rounds)).toHaveLength(1)
   })
 
-  test("keeps the story if no shorter one shows the difference", async () => {
+  test("keeps the timeline if no shorter one shows the difference", async () => {
     const { rounds } = await shrinkRecording(
       examination(20, () => []),
       recording,

@@ -148,11 +148,11 @@ function formatRun<S extends object>(
   { steps, violation }: Run,
 ): string {
   const says = properties.find(({ name }) => name === violation?.property)?.says
-  const story =
+  const timeline =
     violation === undefined
       ? [runText(model, steps)]
       : [`Property ${violation.property} is violated: ${says}`, storyText(model, violation)]
-  return ["", ...story, `To keep this run, pass it to example(): ${JSON.stringify({ steps })}`, ""].join("\n")
+  return ["", ...timeline, `To keep this run, pass it to example(): ${JSON.stringify({ steps })}`, ""].join("\n")
 }
 
 /** A run of `scenarioRuns`, with the configuration that it has run in. */

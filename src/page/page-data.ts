@@ -74,7 +74,7 @@ export interface SurvivalFinding {
   readonly says: string
   /** Its cause, what helps, and how to accept it. */
   readonly remedies: readonly string[]
-  readonly story: number | null
+  readonly timeline: number | null
 }
 
 /** Events one after another, as a diagram. */
@@ -105,9 +105,9 @@ export interface PlanPage extends PageHeading {
     readonly says: string
     /** Set for the first unsafe step. */
     readonly isUnsafe: boolean
-    readonly cells: readonly { readonly says: string; readonly isBad: boolean; readonly story: number | null }[]
+    readonly cells: readonly { readonly says: string; readonly isBad: boolean; readonly timeline: number | null }[]
   }[]
-  readonly stories: readonly SurvivalTimeline[]
+  readonly timelines: readonly SurvivalTimeline[]
 }
 
 /** The page of a counterexample of `test --adapter`. */

@@ -1,18 +1,18 @@
 import { Heading, Notes } from "./heading.tsx"
 import type { PlanPage } from "./page-data.ts"
-import { Findings, StoryButton, useStoryChoice } from "./story-choice.tsx"
 import { TimelineView } from "./survival-timeline.tsx"
+import { Findings, TimelineButton, useTimelineChoice } from "./timeline-choice.tsx"
 
 /** The page of a change plan: a table of steps and failures, and the run of the chosen cell as a diagram. */
 export function PlanView({ page }: { readonly page: PlanPage }) {
-  const { faults, rows, findings, safer, stories } = page
-  const choice = useStoryChoice(
+  const { faults, rows, findings, safer, timelines } = page
+  const choice = useTimelineChoice(
     Math.max(
       0,
-      stories.findIndex(({ isBad }) => isBad),
+      timelines.findIndex(({ isBad }) => isBad),
     ),
   )
-  const story = stories[choice.shown]
+  const timeline = timelines[choice.shown]
   return (
     <main class="survive plan">
       <Heading page={page} />
@@ -47,7 +47,7 @@ export function PlanView({ page }: { readonly page: PlanPage }) {
                   </th>
                   {cells.map((cell, column) => (
                     <td key={faults[column]} data-head={faults[column]} class={cell.isBad ? "bad" : ""}>
-                      <StoryButton says={cell.says} story={cell.story} {...choice} />
+                      <TimelineButton says={cell.says} timeline={cell.timeline} {...choice} />
                     </td>
                   ))}
                 </tr>
@@ -56,7 +56,7 @@ export function PlanView({ page }: { readonly page: PlanPage }) {
           </table>
         </section>
       </div>
-      {story && <TimelineView key={choice.shown} name={`story-${choice.shown}`} story={story} isShown />}
+      {timeline && <TimelineView key={choice.shown} name={`timeline-${choice.shown}`} timeline={timeline} isShown />}
     </main>
   )
 }

@@ -8,20 +8,20 @@ import { useSelection } from "./use-selection.ts"
 interface TimelineViewProps {
   /** Its id, which also begins the ids of its steps. */
   readonly name: string
-  readonly story: SurvivalTimeline
+  readonly timeline: SurvivalTimeline
   /** Only one timeline is on the screen. On paper there are all of them. */
   readonly isShown: boolean
 }
 
 /** Events one after another, with the lanes of a trace. */
-export function TimelineView({ name, story, isShown }: TimelineViewProps) {
-  const { says, ending, isBad, picture } = story
+export function TimelineView({ name, timeline, isShown }: TimelineViewProps) {
+  const { says, ending, isBad, picture } = timeline
   const { lanes, facts, start, steps } = picture
   const { selected, isOpen, move, open, close } = useSelection(0)
   const step = steps[selected - 1]
   useReveal(isShown ? `${name}-step-${selected}` : undefined, "nearest", [isOpen])
   return (
-    <section class={`story ${isShown ? "shown" : ""}`} id={name} aria-label={says} tabIndex={-1}>
+    <section class={`failure-view ${isShown ? "shown" : ""}`} id={name} aria-label={says} tabIndex={-1}>
       <div>
         <h2>{says}</h2>
         <p class={isBad ? "ending bad" : "ending"}>{ending}</p>

@@ -7,7 +7,7 @@ import { cutAfter } from "./recording.ts"
 export interface EnsembleDifference {
   readonly round: number
   /** The rounds up to here. */
-  readonly story: readonly EnsembleRound[]
+  readonly timeline: readonly EnsembleRound[]
   readonly real: EnsembleRound
   readonly model: EnsembleRound
 }
@@ -35,7 +35,7 @@ export function compareEnsemble(recording: EnsembleRecording, rules: EnsembleRul
     states = distinct(tried.filter((_, at) => sameData(seen[at], real)).map(({ state }) => state))
     const [model = real] = seen
     if (states.length > 0) continue
-    return { events: round + 1, differences: [{ round, story: recording.rounds.slice(0, round + 1), real, model }] }
+    return { events: round + 1, differences: [{ round, timeline: recording.rounds.slice(0, round + 1), real, model }] }
   }
   return { events: recording.rounds.length, differences: [] }
 }

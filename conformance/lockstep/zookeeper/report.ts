@@ -5,7 +5,7 @@ import type { EnsembleMove, EnsembleRound } from "./recording.ts"
 export const symptomOf = ({ real, model }: EnsembleDifference): string =>
   `after ${real.server?.is ?? "write"}: ${findDifferingFields(real, model).join(", ")}`
 
-export const describeDifference = ({ story: timeline, real, model }: EnsembleDifference): readonly string[] => [
+export const describeDifference = ({ timeline, real, model }: EnsembleDifference): readonly string[] => [
   timeline.map(formatMove).join(", "),
   `ZooKeeper: ${formatRound(real)}`,
   `Model: ${formatRound(model)}`,

@@ -11,9 +11,9 @@ function told(file: string) {
   const { model, data, property } = readTrace(join(packageRoot, "traces", file), systems)
   const { where = {} } = data
   const healing = property.kind === "afterHealing" ? (data.healing ?? []) : undefined
-  const story = buildTimeline(model, { ...data, healing, where })
-  const lines = [...story.steps, ...story.healing, ...story.loop]
-  return { ...story, model, where, lines, text: lines.map(({ last, says }) => `${last}: ${says}`).join("\n") }
+  const timeline = buildTimeline(model, { ...data, healing, where })
+  const lines = [...timeline.steps, ...timeline.healing, ...timeline.loop]
+  return { ...timeline, model, where, lines, text: lines.map(({ last, says }) => `${last}: ${says}`).join("\n") }
 }
 
 const bug = (id: string) => told(`bugs/${id}.yaml`)
@@ -34,7 +34,7 @@ test("a fenced broker that keeps its partition is named, with its epochs (KAFKA-
   )
 })
 
-test("the story shows both elections, and the leader that misses one (missed-epoch)", () => {
+test("the timeline shows both elections, and the leader that misses one (missed-epoch)", () => {
   const { text, steps } = bug("missed-epoch")
   expect(text).toMatch(/broker 1 is elected leader of epoch 2.*\n.*broker 2 is elected leader of epoch 3/)
   expect(text).toContain("sends a metadata update (leader 2, epoch 3) to brokers 1, 2 and 3, but it is delayed")
@@ -54,7 +54,7 @@ test("two elections within one step get a line each", () => {
   expect([first?.summary.leader, second?.summary.leader]).toEqual(["1", "2"])
 })
 
-test("a stuck client has a column, and the story says why it is stuck (KAFKA-8206)", () => {
+test("a stuck client has a column, and the timeline says why it is stuck (KAFKA-8206)", () => {
   const { end, subjects, reasons } = bug("KAFKA-8206")
   expect(subjects).toContain("client 1")
   expect(end).toMatchObject({ "client 1": "leader 2 e1", leader: "1" })
@@ -78,7 +78,7 @@ test.each([
   expect(bug(id).text).toContain(words)
 })
 
-test("the story of every cluster trace uses words, and ends with a sentence", () => {
+test("the timeline of every cluster trace uses words, and ends with a sentence", () => {
   const files = readdirSync(join(packageRoot, "traces"), { recursive: true, encoding: "utf8" })
   for (const file of files.filter((name) => /^(bugs|cluster|kraft).(?!ZOOKEEPER).*\.yaml$/.test(name))) {
     const { model, where, lines, place, reasons } = told(file)

@@ -10,14 +10,14 @@ import { formatTimeline } from "./timeline-table.ts"
 const plain = (text: string): string => text
 const emphasis = { strong: plain, faint: plain, bad: plain }
 
-function storyIn(name: string): TraceTimeline {
+function timelineIn(name: string): TraceTimeline {
   const { model, data } = readTrace(join(packageRoot, "traces", name), systems)
   const { steps, healing, loop, where = {} } = data
   return buildTimeline(model, { steps, healing, loop, where })
 }
 
 const story = (name: string, width: number): readonly string[] =>
-  formatTimeline(storyIn(name), { width, emphasis, isBroken: true })
+  formatTimeline(timelineIn(name), { width, emphasis, isBroken: true })
 
 const files = listFiles("traces", ".yaml")
 
@@ -88,7 +88,7 @@ describe("the story of a trace", () => {
 
   test("fits a screen for every trace: each line within its width, and few of them up to 15 steps", () => {
     for (const file of files) {
-      const trace = storyIn(file)
+      const trace = timelineIn(file)
       const last = [...trace.steps, ...trace.healing, ...trace.loop].at(-1)?.last ?? 0
       for (const width of [80, 120]) {
         const lines = formatTimeline(trace, { width, emphasis, isBroken: true })

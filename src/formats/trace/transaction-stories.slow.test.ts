@@ -17,14 +17,21 @@ function told(file: string) {
   const { where = {} } = data
   const healing = property.kind === "afterHealing" ? (data.healing ?? []) : undefined
   const parts = { ...data, healing, where }
-  const story = buildTimeline(model, parts)
-  const lines = [...story.steps, ...story.healing, ...story.loop]
-  return { ...story, model, parts, lines, text: lines.map(({ says }) => says).join("\n"), why: story.reasons.join(" ") }
+  const timeline = buildTimeline(model, parts)
+  const lines = [...timeline.steps, ...timeline.healing, ...timeline.loop]
+  return {
+    ...timeline,
+    model,
+    parts,
+    lines,
+    text: lines.map(({ says }) => says).join("\n"),
+    why: timeline.reasons.join(" "),
+  }
 }
 
 const bug = (id: string) => told(`bugs/${id}.yaml`)
 
-test("the story of the torn transaction has its cause and its effect", () => {
+test("the timeline of the torn transaction has its cause and its effect", () => {
   const { text, why, steps } = bug("torn-transaction")
   expect(text).toMatch(
     /loads PrepareCommit without waiting until all replicas have it.*which commits t1.*lacks PrepareCommit.*which aborts t1/s,
@@ -47,7 +54,7 @@ test.each([
   ["KAFKA-19446", "the late commit marker, which commits t2", "A marker names a producer id and an epoch"],
   ["KAFKA-19999", "rejects the commit marker", "A leader has rejected a marker"],
   ["KAFKA-16352", "fails over", "a marker of an earlier coordinator epoch"],
-])("the story names the step that goes wrong, and its reason (%s)", (id, step, reason) => {
+])("the timeline names the step that goes wrong, and its reason (%s)", (id, step, reason) => {
   expect(bug(id)).toMatchObject({ text: expect.stringContaining(step), why: expect.stringContaining(reason) })
 })
 
@@ -69,7 +76,7 @@ test.each([
   expect(lines.flatMap(({ says }) => /offset \d+, and gets .*/.exec(says) ?? [])).toEqual(reads)
 })
 
-test("the story of every trace of transactions uses words, has no broker 0, and ends with a sentence", () => {
+test("the timeline of every trace of transactions uses words, has no broker 0, and ends with a sentence", () => {
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter(
     (file) => file.endsWith(".yaml") && /^model: transactions$/m.test(readFileSync(join(folder, file), "utf8")),
   )

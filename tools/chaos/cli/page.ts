@@ -55,7 +55,7 @@ function describeFailedRun(failure: FailureOf, replayCommand: string | undefined
   const shrunk = shrunkFrom > plan.length ? `, shrunk from ${shrunkFrom}` : ""
   return {
     title: escapeControlCharacters(`${property}${plan.length > 0 ? ` after ${faults}` : ""}: ${says}`),
-    story: timeline.map(escapeControlCharacters),
+    timeline: timeline.map(escapeControlCharacters),
     facts: [
       { name: "The usual fix", says: fix },
       { name: "Note", says: describeAllowance(failure).join(" ") || undefined },
@@ -63,14 +63,14 @@ function describeFailedRun(failure: FailureOf, replayCommand: string | undefined
       { name: "Run again", says: replayCommand, isCode: true },
       ...logFacts(failure),
     ],
-    timeline: chart && layOutTimeline(chart, says),
+    chart: chart && layOutTimeline(chart, says),
   }
 }
 
 function describeUndecidedRuns(report: ReportOf, replayCommands: readonly string[]): readonly ChaosPageRun[] {
   const facts = [{ name: "Run again", says: replayCommands.join("\n") || undefined, isCode: true }, ...logFacts(report)]
-  const timeline = report.chart && layOutTimeline(report.chart)
-  return timeline || facts.some(({ says }) => says) ? [{ title: "The undecided run", story: [], facts, timeline }] : []
+  const chart = report.chart && layOutTimeline(report.chart)
+  return chart || facts.some(({ says }) => says) ? [{ title: "The undecided run", timeline: [], facts, chart }] : []
 }
 
 /** A chart has the lines of the excerpt already. */

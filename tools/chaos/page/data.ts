@@ -16,10 +16,10 @@ export interface ChaosPage {
 export interface ChaosPageRun {
   readonly title: string
   /** The timeline in short, as the terminal prints it. */
-  readonly story: readonly string[]
+  readonly timeline: readonly string[]
   /** The fix, the replay command and so on. One without a text is not shown. */
   readonly facts: readonly { readonly name: string; readonly says: string | undefined; readonly isCode?: boolean }[]
-  readonly timeline: DrawnTimeline | undefined
+  readonly chart: DrawnTimeline | undefined
 }
 
 export interface DrawnTimeline {

@@ -29,14 +29,14 @@ export function ChaosView({ page }: { readonly page: ChaosPage }) {
   )
 }
 
-function Run({ id, run: { title, story, facts, timeline } }: { readonly id: string; readonly run: ChaosPageRun }) {
+function Run({ id, run: { title, timeline, facts, chart } }: { readonly id: string; readonly run: ChaosPageRun }) {
   return (
     <section id={id}>
       <h2>{title}</h2>
       <div class="card summary">
-        {story.length > 0 && (
+        {timeline.length > 0 && (
           <ol>
-            {story.map((line, index) => (
+            {timeline.map((line, index) => (
               <li key={index}>{line}</li>
             ))}
           </ol>
@@ -53,8 +53,8 @@ function Run({ id, run: { title, story, facts, timeline } }: { readonly id: stri
           )}
         </div>
       </div>
-      {timeline && <Timeline id={id} timeline={timeline} />}
-      {timeline && <Log id={id} rows={timeline.rows} />}
+      {chart && <Timeline id={id} timeline={chart} />}
+      {chart && <Log id={id} rows={chart.rows} />}
     </section>
   )
 }

@@ -45,7 +45,7 @@ function findDifference(
 ): readonly LockstepDifference[] {
   if (followed?.mismatch === undefined) return []
   const { mismatch, model } = followed
-  const story = extractTimeline(rounds.slice(0, index + 1), topic)
+  const timeline = extractTimeline(rounds.slice(0, index + 1), topic)
   return [
     {
       ...mismatch,
@@ -54,7 +54,7 @@ function findDifference(
       event: eventName(round, topic),
       real: observeTopic(round, topic),
       model,
-      story,
+      timeline,
     },
   ]
 }
@@ -73,6 +73,6 @@ const findUnexplainedLockOuts = (
     if (lockedOut.every((broker) => locksOut.includes(broker))) return []
     const real = { lockedOut }
     const model = { lockedOut: [...new Set(locksOut)] }
-    const where = { topic: null, round: index, event: eventName(round, ""), story: rounds.slice(0, index + 1) }
+    const where = { topic: null, round: index, event: eventName(round, ""), timeline: rounds.slice(0, index + 1) }
     return [{ kind: "state", fields: ["lockedOut"], real, model, ...where }]
   })

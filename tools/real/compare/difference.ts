@@ -34,7 +34,7 @@ export interface LockstepDifference extends ObservationMismatch {
   readonly real: TopicObservation
   readonly model: TopicObservation
   /** The rounds up to here, with only this topic. */
-  readonly story: readonly RecordedRound[]
+  readonly timeline: readonly RecordedRound[]
 }
 
 export const observeTopic = (

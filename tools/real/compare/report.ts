@@ -11,15 +11,15 @@ export function formatComparisonLines(comparisons: readonly RecordingComparison[
   const differences = comparisons.flatMap((comparison) => comparison.differences)
   const groups = [...groupBy(differences, signatureOf)].sort(([, a], [, b]) => b.length - a.length)
   const lines = groups.flatMap(([signature, group]) => {
-    const shortest = group.reduce((best, one) => (one.story.length < best.story.length ? one : best))
+    const shortest = group.reduce((best, one) => (one.timeline.length < best.timeline.length ? one : best))
     return [`${group.length} × ${signature}`, ...formatDifferenceLines(shortest).map((line) => `  ${line}`), ""]
   })
   return [...lines, ...formatTotalLines(comparisons)]
 }
 
 /** The timeline of a difference, and what each side showed in the end. */
-export function formatDifferenceLines({ topic, round, story, real, model }: LockstepDifference): readonly string[] {
-  const shown = topic === null ? story.filter(({ server }) => server !== undefined) : story
+export function formatDifferenceLines({ topic, round, timeline, real, model }: LockstepDifference): readonly string[] {
+  const shown = topic === null ? timeline.filter(({ server }) => server !== undefined) : timeline
   return [
     `${topic === null ? "All topics" : `Topic ${topic}`}, up to round ${round + 1}:`,
     ...formatTimeline(shown, (one) => observeTopic(one, topic ?? "")).map((line) => `  ${line}`),

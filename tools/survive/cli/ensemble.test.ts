@@ -63,7 +63,7 @@ test("two sites are not enough", () => {
 test("the page draws the servers with their own ids", () => {
   const [page] = analyzeInputs({ texts: { "zoo.cfg": listOf(11, 12) } }).map(buildSurvivePage)
   expect(page?.heads).toContain("acknowledged writes")
-  expect(page?.stories[0]?.picture.lanes.filter((lane) => lane.startsWith("server"))).toEqual([
+  expect(page?.timelines[0]?.picture.lanes.filter((lane) => lane.startsWith("server"))).toEqual([
     "server 11",
     "server 12",
   ])

@@ -34,7 +34,7 @@ export function buildSurvivePage(analysis: ClusterAnalysis): SurvivePage {
   const isEphemeral = analysis.layout.servers.some((server) => server.isEphemeral)
   const lateLoss = `The loss shows once all servers are back${isEphemeral ? ": ephemeral storage comes back empty" : ""}.`
   // `table` and `finding` add their timelines to this list, and refer to them by index.
-  const stories: SurvivalTimeline[] = []
+  const timelines: SurvivalTimeline[] = []
   const table = (
     says: string,
     names: readonly string[],
@@ -49,20 +49,24 @@ export function buildSurvivePage(analysis: ClusterAnalysis): SurvivePage {
       const title = fails.startsWith(" ") ? `${before?.fails ?? ""} ${fails.trim()}`.trim() : fails
       const ending = cells.map((cell, at) => `${heads[at + 1]}: ${cell}`).join(" · ")
       const isBad = cells.some(isAlarming)
-      stories.push({
+      timelines.push({
         says: `What fails: ${title}${names.length === 0 ? "" : `, for ${joinTruncated(names, 3)}`}`,
         ending,
         isBad,
         picture: drawTimeline(row.timeline, row.outcome.keepsRecords ? [] : [lateLoss]),
       })
-      return { fails, cells: cells.map((cell) => ({ says: cell, isBad: isAlarming(cell) })), story: stories.length - 1 }
+      return {
+        fails,
+        cells: cells.map((cell) => ({ says: cell, isBad: isAlarming(cell) })),
+        timeline: timelines.length - 1,
+      }
     }),
   })
   const finding = ({ mark, says, remedies, requires, ending, timeline }: Statement): SurvivalFinding => {
-    if (timeline === null) return { mark, says, remedies, story: null }
+    if (timeline === null) return { mark, says, remedies, timeline: null }
     const title = requires === undefined ? says : `Required: ${requires}`
-    stories.push({ says: title, ending, isBad: true, picture: drawTimeline(timeline) })
-    return { mark, says, remedies, story: stories.length - 1 }
+    timelines.push({ says: title, ending, isBad: true, picture: drawTimeline(timeline) })
+    return { mark, says, remedies, timeline: timelines.length - 1 }
   }
   const files = [...new Set(taken.map(({ file }) => file))]
   return {
@@ -102,7 +106,7 @@ export function buildSurvivePage(analysis: ClusterAnalysis): SurvivePage {
     ],
     findings: [...listVerdictStatements(analysis, "quorate"), ...listLossStatements(analysis)].map(finding),
     advice: advice === null ? [] : describeAdvice(advice, survival),
-    stories,
+    timelines,
   }
 }
 

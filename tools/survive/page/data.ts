@@ -26,7 +26,7 @@ export interface SurvivePage {
   /** Losses and requirements. */
   readonly findings: readonly SurvivalFinding[]
   readonly advice: readonly string[]
-  readonly stories: readonly SurvivalTimeline[]
+  readonly timelines: readonly SurvivalTimeline[]
 }
 
 /** A setting, and where it is written. */
@@ -44,6 +44,6 @@ export interface FailureTable {
     readonly fails: string
     readonly cells: readonly { readonly says: string; readonly isBad: boolean }[]
     /** The number of its timeline. */
-    readonly story: number
+    readonly timeline: number
   }[]
 }

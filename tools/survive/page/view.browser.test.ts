@@ -11,11 +11,11 @@ const { folder, reading } = readerOf("quorate-survive-")
 const write = pageWriter(folder)
 const pageOf = (...words: readonly string[]): string => write("survive", ...words).file
 
-const shown = ".story.shown"
+const shown = ".failure-view.shown"
 const isVisible = (page: Page, selector: string): Promise<boolean[]> =>
   page.$$eval(selector, (elements) => elements.map((element) => element.checkVisibility()))
 
-test("a story is chosen and stepped through with the keyboard", async () => {
+test("a timeline is chosen and stepped through with the keyboard", async () => {
   const file = pageOf("--min-isr", "1", "--unclean")
   await reading(file, async (page) => {
     expect(await textOf(page, `${shown} h2`)).toMatch(
@@ -57,7 +57,7 @@ describe.each(windows)("at $width pixels", (window) => {
 
 test("a timeline that is headed with a loss ends with a leader that lacks the record", async () => {
   await reading(pageOf(fixture("combined-nodes.yml"), "--min-isr", "1"), async (page) => {
-    const losing = page.locator(".story", { has: page.locator(".ending", { hasText: "the record is lost" }) })
+    const losing = page.locator(".failure-view", { has: page.locator(".ending", { hasText: "the record is lost" }) })
     const leaders = await losing.locator(".step.broken .state", { hasText: "leads" }).allTextContents()
     expect(leaders.length).toBeGreaterThan(2)
     expect(leaders).toHaveLength(await losing.count())
@@ -98,11 +98,11 @@ test("a screen reader gets each button with its name, and whether it is chosen",
   })
 })
 
-test("on paper there are all stories, and no buttons to step through them", async () => {
+test("on paper there are all timelines, and no buttons to step through them", async () => {
   await reading(pageOf("--events", "1"), async (page) => {
-    expect((await isVisible(page, ".story")).filter(Boolean)).toHaveLength(1)
+    expect((await isVisible(page, ".failure-view")).filter(Boolean)).toHaveLength(1)
     await page.emulateMedia({ media: "print" })
-    expect(await isVisible(page, ".story")).not.toContain(false)
+    expect(await isVisible(page, ".failure-view")).not.toContain(false)
     expect(await isVisible(page, ".bar, .details")).not.toContain(true)
   })
 })

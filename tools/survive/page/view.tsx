@@ -1,12 +1,12 @@
 import { Heading, Notes } from "../../../src/page/heading.tsx"
-import { type Choice, Findings, useStoryChoice } from "../../../src/page/story-choice.tsx"
 import { TimelineView } from "../../../src/page/survival-timeline.tsx"
+import { type Choice, Findings, useTimelineChoice } from "../../../src/page/timeline-choice.tsx"
 import type { FailureTable, SurvivePage } from "./data.ts"
 
 /** The page of what a cluster survives: a table of failures, and the timeline that was chosen as a diagram. */
 export function SurviveView({ page }: { readonly page: SurvivePage }) {
-  const { heads, tables, findings, advice, stories } = page
-  const { shown, onChoose: choose } = useStoryChoice(pickFirstTimeline(page))
+  const { heads, tables, findings, advice, timelines } = page
+  const { shown, onChoose: choose } = useTimelineChoice(pickFirstTimeline(page))
   return (
     <main class="survive">
       <Heading page={{ ...page, notes: page.bounds }} />
@@ -29,8 +29,13 @@ export function SurviveView({ page }: { readonly page: SurvivePage }) {
           )}
         </section>
       </div>
-      {stories.map((story, index) => (
-        <TimelineView key={`${index} ${story.says}`} name={`story-${index}`} story={story} isShown={index === shown} />
+      {timelines.map((timeline, index) => (
+        <TimelineView
+          key={`${index} ${timeline.says}`}
+          name={`timeline-${index}`}
+          timeline={timeline}
+          isShown={index === shown}
+        />
       ))}
       <AtRisk page={page} />
       <Settings page={page} />
@@ -40,7 +45,7 @@ export function SurviveView({ page }: { readonly page: SurvivePage }) {
 
 /** What matters most: a requirement that is not met, a lost record, or the first failure. */
 const pickFirstTimeline = ({ findings }: SurvivePage): number =>
-  findings.find(({ story }) => story !== null)?.story ?? 0
+  findings.find(({ timeline }) => timeline !== null)?.timeline ?? 0
 
 function Failures({ heads, table, shown, onChoose }: Choice & { heads: readonly string[]; table: FailureTable }) {
   if (table.rows.length === 0) return <p>{table.says}</p>
@@ -57,10 +62,10 @@ function Failures({ heads, table, shown, onChoose }: Choice & { heads: readonly 
         </tr>
       </thead>
       <tbody>
-        {table.rows.map(({ fails, cells, story }) => (
-          <tr key={fails} class={story === shown ? "shown" : ""}>
+        {table.rows.map(({ fails, cells, timeline }) => (
+          <tr key={fails} class={timeline === shown ? "shown" : ""}>
             <th scope="row" class={fails.startsWith(" ") ? "after" : ""}>
-              <button type="button" aria-pressed={story === shown} onClick={() => onChoose(story)}>
+              <button type="button" aria-pressed={timeline === shown} onClick={() => onChoose(timeline)}>
                 {fails.trim()}
               </button>
             </th>

@@ -19,14 +19,14 @@ import type { PlanPage, SurvivalTimeline, SurvivalTimelineStep } from "../../../
 import { cached } from "../../../support/collections.ts"
 
 /** Each run needs a model with the real ids of its brokers, and room in the file. */
-const storiesMax = 200
+const timelinesMax = 200
 
 /** The page of a checked plan: a table of steps and failures, in which a cell opens its run. */
 export function buildPlanPage(checked: PlanCheck): PlanPage {
   const { report, assessment, cache } = checked
   const { plan, costs, failures, harms } = assessment
   const { document, about = "A change plan" } = plan.cluster.file
-  const stories: SurvivalTimeline[] = []
+  const timelines: SurvivalTimeline[] = []
   const drawn = new Map<EventNode, Omit<SurvivalTimelineStep, "number">>()
   function tell(
     model: SliceModel,
@@ -45,7 +45,7 @@ export function buildPlanPage(checked: PlanCheck): PlanPage {
       start,
       steps,
     })
-    return stories.push({ ...heading, picture }) - 1
+    return timelines.push({ ...heading, picture }) - 1
   }
   const findings = report.violations.map((finding) => {
     const [says = "", ...remedies] = describeFinding(finding)
@@ -53,19 +53,19 @@ export function buildPlanPage(checked: PlanCheck): PlanPage {
       ({ placement, requirement }) =>
         requirement === finding.property && placement.name === (finding.partition ?? placement.name),
     )
-    if (harm === undefined) return { mark: "✗" as const, says, remedies, story: null }
+    if (harm === undefined) return { mark: "✗" as const, says, remedies, timeline: null }
     const { model, slice } = listRunsOf(plan, harm, cache)
     const last = finding.incident.events.reduce((node: EventNode, item) => applyEvents(node, [item].flat()), model.root)
     return {
       mark: "✗" as const,
       says,
       remedies,
-      story: tell(model, last, slice.partition, { says: "The shortest run", ending: says, isBad: true }),
+      timeline: tell(model, last, slice.partition, { says: "The shortest run", ending: says, isBad: true }),
     }
   })
   function tellCost(cost: Cost, step: string): number | null {
     const { failure, placement } = cost.example
-    if (failure === undefined || stories.length >= storiesMax) return null
+    if (failure === undefined || timelines.length >= timelinesMax) return null
     const runs = listRunsOf(plan, cost.example, cache)
     const loss = runs.withFailure(failure.trial)?.find(({ requirement }) => requirement === "no-loss")?.run
     const hit = runs.inject(failure.trial)
@@ -98,8 +98,8 @@ export function buildPlanPage(checked: PlanCheck): PlanPage {
       const own = costs.listAt(at)
       const cells = faults.map((fault) => {
         const cost = own.find((one) => one.fault === fault)
-        if (cost === undefined) return { says: "–", isBad: false, story: null }
-        return { says: describeCost(cost), isBad: cost.breaches.length > 0, story: tellCost(cost, nameStep(step)) }
+        if (cost === undefined) return { says: "–", isBad: false, timeline: null }
+        return { says: describeCost(cost), isBad: cost.breaches.length > 0, timeline: tellCost(cost, nameStep(step)) }
       })
       return {
         says: step.number === 0 ? "At the start" : `${step.number}. ${step.text}`,
@@ -107,7 +107,7 @@ export function buildPlanPage(checked: PlanCheck): PlanPage {
         cells,
       }
     }),
-    stories,
+    timelines,
   }
 }
 

@@ -6,26 +6,31 @@ import type { SurvivalFinding } from "./page-data.ts"
 
 export interface Choice {
   readonly shown: number
-  readonly onChoose: (story: number) => void
+  readonly onChoose: (timeline: number) => void
 }
 
-export function useStoryChoice(first: number): Choice {
+export function useTimelineChoice(first: number): Choice {
   const [{ shown, choices }, select] = useState({ shown: first, choices: 0 })
   // The timeline is below the tables, so the reader and the focus are taken there.
   useLayoutEffect(() => {
-    const story = choices === 0 ? null : document.getElementById(`story-${shown}`)
-    story?.focus({ preventScroll: true })
-    story?.scrollIntoView({ block: "nearest" })
+    const timeline = choices === 0 ? null : document.getElementById(`timeline-${shown}`)
+    timeline?.focus({ preventScroll: true })
+    timeline?.scrollIntoView({ block: "nearest" })
   }, [shown, choices])
-  return { shown, onChoose: (story) => select({ shown: story, choices: choices + 1 }) }
+  return { shown, onChoose: (timeline) => select({ shown: timeline, choices: choices + 1 }) }
 }
 
 /** A text that opens its timeline, if it has one. */
-export const StoryButton = ({ says, story, shown, onChoose }: Choice & { says: string; story: number | null }) =>
-  story === null ? (
+export const TimelineButton = ({
+  says,
+  timeline,
+  shown,
+  onChoose,
+}: Choice & { says: string; timeline: number | null }) =>
+  timeline === null ? (
     <span>{says}</span>
   ) : (
-    <button type="button" aria-pressed={story === shown} onClick={() => onChoose(story)}>
+    <button type="button" aria-pressed={timeline === shown} onClick={() => onChoose(timeline)}>
       {says}
     </button>
   )
@@ -33,11 +38,11 @@ export const StoryButton = ({ says, story, shown, onChoose }: Choice & { says: s
 export function Findings({ findings, ...choice }: Choice & { findings: readonly SurvivalFinding[] }) {
   return (
     <ul class="findings">
-      {findings.map(({ mark, says, remedies, story }) => (
+      {findings.map(({ mark, says, remedies, timeline }) => (
         <li key={says} class={mark === "✓" ? "good" : mark === "✗" ? "bad" : undefined}>
           <span class="mark">{mark}</span>
           <div>
-            <StoryButton says={says} story={story} {...choice} />
+            <TimelineButton says={says} timeline={timeline} {...choice} />
             <Notes notes={remedies} />
           </div>
         </li>

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { findPlan } from "../src/cli/check/plan/find-plan.ts"
 import type { CommandContext } from "../src/cli/context.ts"
-import { mainHelp } from "../src/cli/help.ts"
+import { buildMainHelp } from "../src/cli/help.ts"
 import { findScenario } from "../src/formats/spec/find-scenario.ts"
 import { findTrace } from "../src/formats/trace/find-trace.ts"
 import { packageRoot } from "../src/support/package-root.ts"
@@ -9,6 +9,7 @@ import { commands, loadedCommands } from "../test/helpers/all-commands.ts"
 import { quorate, toyRoot } from "../test/helpers/toy-io.ts"
 
 const root = toyRoot()
+const mainHelp = buildMainHelp(commands)
 const texts = [mainHelp]
 for (const run of loadedCommands.values()) run(["--help"], { help: (text) => texts.push(text) } as CommandContext)
 const examples = texts.flatMap((text) =>

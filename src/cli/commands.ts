@@ -4,8 +4,21 @@ import type { ExitCode } from "./exit.ts"
 
 export type RunCommand = (args: readonly string[], context: CommandContext) => ExitCode
 
+/** A tool's line in `quorate help`. If the core has a command of that name, it replaces that command's line. */
+export interface HelpLine {
+  /** The name of the command, with its arguments. */
+  readonly usage: string
+  readonly says: string
+  /** The command of the core whose line it precedes. */
+  readonly before?: string
+  /** The command of the core whose line it follows. */
+  readonly after?: string
+}
+
 export interface Command {
   load(): Promise<RunCommand>
+  /** Only for a tool. The lines of the core are in `help.ts`. */
+  readonly helpLine?: HelpLine
   /**
    * Which systems are loaded for it: none, or the one whose name this function finds in the arguments. By default, all.
    */

@@ -1,5 +1,7 @@
-/** What `quorate` can do. In every help text, lines that begin with `$` are examples, printed as this installation is called. */
-export const mainHelp = `quorate: a model checker for Kafka and ZooKeeper
+import type { Commands, HelpLine } from "./commands.ts"
+
+/** What the core can do. In every help text, lines that begin with `$` are examples, printed as this installation is called. */
+const coreHelp = `quorate: a model checker for Kafka and ZooKeeper
 
 Study or change the protocol
   quorate demo                 a tour in a few seconds: a check that passes, and a famous bug
@@ -12,17 +14,13 @@ Study or change the protocol
   quorate merge REPORT…        combine the shards of a check that ran on several machines
 
 Run a cluster
-  quorate survive [FILE…]      which failures stop your cluster, and which lose a record?
   quorate bugs [ID…]           known bugs by id, error or symptom; --kafka 3.9.1 lists the bugs of a release
   quorate profiles [NAME…]     Kafka and ZooKeeper versions, and the rules that each shipped with
   quorate quorum N…            how many of N servers make a quorum, and how many may fail
 
 Write applications or servers
-  quorate serve                Kafka or ZooKeeper for your tests, with fault injection. It needs neither Java nor Docker
-  quorate chaos -- COMMAND…    run your application under random faults, and find the smallest set that fails
-  quorate test URL             does a live server respond like Kafka or ZooKeeper? --adapter tests your log or quorum
+  quorate test --adapter       does your log or quorum keep the rules of replication?
   quorate judge HISTORY…       could a correct cluster have sent the responses that your clients recorded?
-  quorate vectors              test vectors for another implementation: requests with all their valid responses
 
 quorate help COMMAND, or --help, shows the options of a command, with examples.
 Every command except demo and help takes --json: one JSON document on stdout.
@@ -39,6 +37,18 @@ Examples
 $ quorate demo
 $ quorate check smallest
 $ quorate help check`
+
+const formatLine = ({ usage, says }: HelpLine): string => `  quorate ${usage.padEnd(19)}  ${says}`
+
+/** The text of `quorate help`: that of the core, with the lines that the tools among the commands bring. */
+export function buildMainHelp(commands: Commands): string {
+  const added = [...commands.values()].flatMap(({ helpLine }) => helpLine ?? [])
+  return coreHelp.replaceAll(/^ {2}quorate (\w+) .*$/gm, (line, name: string) => {
+    const own = commands.get(name)?.helpLine
+    const beside = (side: "before" | "after") => added.filter((one) => one[side] === name).map(formatLine)
+    return [...beside("before"), own ? formatLine(own) : line, ...beside("after")].join("\n")
+  })
+}
 
 /** A help text with its examples as this installation is called. */
 export const formatHelp = (program: string, text: string): string => text.replaceAll(/^\$ quorate/gm, `  ${program}`)

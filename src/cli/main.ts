@@ -8,7 +8,7 @@ import { version } from "../support/version.ts"
 import type { Commands, RunCommand } from "./commands.ts"
 import type { CommandContext } from "./context.ts"
 import type { ExitCode } from "./exit.ts"
-import { mainHelp } from "./help.ts"
+import { buildMainHelp } from "./help.ts"
 import { filterOutput, type Io } from "./io.ts"
 import { withOutputs } from "./print/output-files.ts"
 import { runCommand } from "./run-command.ts"
@@ -56,7 +56,7 @@ function dispatch(
       "USAGE",
       `help: expected a command, found ${topic}${formatSuggestion(topic, commands.keys())}`,
     )
-  if (["help", "--help", "-h"].includes(first)) return context.help(mainHelp)
+  if (["help", "--help", "-h"].includes(first)) return context.help(buildMainHelp(commands))
   throw new QuorateError(
     "USAGE",
     `expected a command, found ${first}${formatSuggestion(first, [...commands.keys(), "help"])}`,

@@ -1,5 +1,5 @@
 import type { Commands } from "./commands.ts"
-import { formatHelp, mainHelp } from "./help.ts"
+import { buildMainHelp, formatHelp } from "./help.ts"
 import { newOutput } from "./process/output.ts"
 import { reportError } from "./process/report-error.ts"
 
@@ -13,7 +13,7 @@ export async function startProcess(commands: Commands, bin: string): Promise<voi
   // Loaded only now, so that a damaged installation is reported too.
   if (argv.length <= 1 && ["help", "--help", "-h"].includes(argv[0] ?? "help")) {
     const { terminal } = await import("./process/terminal.ts")
-    output.out(formatHelp(terminal().program, mainHelp))
+    output.out(formatHelp(terminal().program, buildMainHelp(commands)))
   } else {
     const { supervise } = await import("./process/supervisor.ts")
     supervise(argv, output, commands.get(argv[0] ?? ""), new URL(bin.replace(/bin(?=\.[jt]s$)/, "worker")))

@@ -10,8 +10,7 @@ import { topicOf } from "../../src/model/broker/index.ts"
 import { findWeakSetting } from "../../src/report/losses.ts"
 import { createLossFinder } from "./durability.ts"
 import { acknowledgement, acknowledgementByLeader, anyAcknowledgement } from "./situations.ts"
-import type { KafkaClusterState } from "./stored-partitions.ts"
-import { type AnyClusterConfig } from "./stored-partitions.ts"
+import type { AnyClusterConfig, KafkaClusterState } from "./stored-partitions.ts"
 
 /** By the key of `allowedLosses` that accepts its violation. */
 export const lossPropertyNames = {

@@ -1,5 +1,5 @@
 import type { ClusterConfig } from "../../src/model/zk-mode/index.ts"
-import { type AnyClusterConfig } from "../kafka/stored-partitions.ts"
+import type { AnyClusterConfig } from "../kafka/stored-partitions.ts"
 import { type ClusterFacts, clusterGoalPrecondition } from "./cluster-facts.ts"
 import {
   countFailedReplicas,

@@ -1,6 +1,6 @@
 import type { ClusterConfig } from "../../src/model/zk-mode/index.ts"
 import { failsAfterLoss } from "../kafka/clients-do-not-fail.ts"
-import { type AnyClusterConfig } from "../kafka/stored-partitions.ts"
+import type { AnyClusterConfig } from "../kafka/stored-partitions.ts"
 import { keepsController, keepsLeaders, keepsWriting, linksHeal, outages, writesAgain } from "./availability.ts"
 import { type ClusterFacts, clusterPrecondition } from "./cluster-facts.ts"
 import { asOptional, type Preconditions } from "./precondition.ts"

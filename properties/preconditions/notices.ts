@@ -1,5 +1,5 @@
 import { allowedAcks } from "../../src/model/broker/index.ts"
-import { type AnyClusterConfig } from "../kafka/stored-partitions.ts"
+import type { AnyClusterConfig } from "../kafka/stored-partitions.ts"
 import { type ClusterFacts, clusterPrecondition } from "./cluster-facts.ts"
 import { electsUncleanly } from "./leader-changes.ts"
 import type { Preconditions } from "./precondition.ts"

@@ -1,6 +1,6 @@
 import type { TransactionRules } from "../../src/model/transactions/config.ts"
 import type { OneLogConfig } from "../../src/model/transactions/one-log/config.ts"
-import { type AnyClusterConfig } from "../kafka/stored-partitions.ts"
+import type { AnyClusterConfig } from "../kafka/stored-partitions.ts"
 import { clusterPrecondition } from "./cluster-facts.ts"
 import { type AllowedEvents, readAllowedEvents } from "./events.ts"
 import { groupPreconditions } from "./groups.ts"

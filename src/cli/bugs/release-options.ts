@@ -1,4 +1,4 @@
-import { type ReleaseMode } from "../../formats/spec/kafka-mode.ts"
+import type { ReleaseMode } from "../../formats/spec/kafka-mode.ts"
 import { listProfileNames } from "../../formats/spec/profiles.ts"
 import { modesIn, type ProductRelease, productNames } from "../../formats/spec/release-bugs.ts"
 import { parseReleaseName } from "../../formats/spec/release-names.ts"

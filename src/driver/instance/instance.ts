@@ -10,7 +10,7 @@ import { cached } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { findBuiltInSystem, findReleaseProfile, withReleaseRules } from "../release.ts"
 import { createKafkaModel, type KafkaConfig, type KafkaModel } from "./kafka-model.ts"
-import { type ClusterShape } from "./recording.ts"
+import type { ClusterShape } from "./recording.ts"
 
 /** Every topic of a recording has a model of its own, and has this name there. */
 export const modelTopic = "orders"

@@ -35,7 +35,7 @@ import { resolveProfile } from "../spec/profiles.ts"
 import { type Guess, type ResolvedCluster, resolveCluster } from "../spec/resolve-cluster.ts"
 import type { System } from "../spec/system.ts"
 import { formatName } from "../stored/formats.ts"
-import { type TraceData } from "./trace.ts"
+import type { TraceData } from "./trace.ts"
 
 /** How the `config` of a trace is read: on a baseline, or without one as in a scenario. */
 interface BaselineChoice {

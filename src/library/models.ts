@@ -101,10 +101,15 @@ function checkingRequests<Config, State>(caller: string, ask: Ask<Config, State>
   }
 }
 
-/** Like `askKraftCluster`, for a cluster with ZooKeeper. */
+/**
+ * Like `askKraftCluster`, for a cluster with ZooKeeper, whose controller must be idle. A result may also have
+ * `timesOut(state)`, which says for the settled cluster whether the client gets `REQUEST_TIMED_OUT` instead.
+ */
 export const askCluster = checkingRequests("askCluster", administer as unknown as Ask<ClusterConfig, ClusterState>)
 /**
- * Sends an admin request to the KRaft model. Returns Kafka's error name as `answer`, and the next `state`.
+ * Sends an admin request to the KRaft model. Returns Kafka's error name as `answer`, and the `state` right after the
+ * controller's decision. Only configured topics get replicas, so give a topic `exists: false` to create it later, and
+ * `expandsTo` for more partitions.
  * @example askKraftCluster(config, state, "orders", { is: "cancel" }).answer // "NO_REASSIGNMENT_IN_PROGRESS"
  */
 export const askKraftCluster = checkingRequests(

@@ -19,7 +19,10 @@ import type { KafkaSupervisor } from "../instances/supervisor.ts"
 import { hasInputSource, isCheckedSink } from "../judge/specification.ts"
 import type { FaultKind, FaultPlan, PlannedFault } from "../types.ts"
 
-/** How long a fault waits for its trigger: longer than the usual intervals of heartbeats and automatic commits. */
+/**
+ * How long a fault waits for its trigger: longer than the usual intervals of heartbeats and automatic commits. After
+ * that, the fault is injected anyway, or skipped if it needs the request.
+ */
 const triggerSeconds = 6
 /**
  * While the application is starting or has no input, triggers are unlikely. A fault then waits this many times longer.

@@ -3,7 +3,7 @@
 import type { ClusterSource } from "../formats/spec/cluster-source.ts"
 import type { Guess } from "../formats/spec/resolve-cluster.ts"
 import { listWrittenValues } from "../formats/spec/written-values.ts"
-import { type PlanOptions, resolveIncidentCluster } from "../incidents/plan/plan.ts"
+import { type PlanOptions, resolveIncidentCluster } from "../incidents/resolve/resolve.ts"
 import { partitionName } from "../model/broker/index.ts"
 import { listPartitionNames } from "../model/broker/partition-ids.ts"
 import type { TopicConfig } from "../model/broker/topics-config.ts"

@@ -3,9 +3,9 @@
 
 export { adviseOnIncident } from "./advice/advice.ts"
 export { explainImpossible } from "./events/reasons.ts"
-export { listFindings } from "./findings/find.ts"
-export { listIncidentFindings, newIncidentBlamer } from "./findings/of-incident.ts"
+export { listFindings } from "./judge/findings/find.ts"
+export { listIncidentFindings, newIncidentBlamer } from "./judge/findings/of-incident.ts"
+export { findLosses, listLossSteps } from "./judge/losses/loss-watch.ts"
 export { loadIncident } from "./load.ts"
-export { findLosses, listLossSteps } from "./result/loss-watch.ts"
 export { searchTimings } from "./timings/search.ts"
 export { findSettingsLoss, runWeakScripts } from "./weak-settings.ts"

@@ -16,10 +16,10 @@ import { type KafkaClusterState, storedPartitions } from "../../properties/kafka
 import { type GeneratedIncident, incidentsOf, lawRuns, load } from "../../test/helpers/incidents.ts"
 import { type EnabledStep, replay } from "../engine/index.ts"
 import { deriveChance } from "../search/plan.ts"
+import type { IncidentRun } from "./judge/judge-incident.ts"
 import { drivenModelNames } from "./model-names.ts"
-import { describeEnding } from "./result/ending-text.ts"
-import type { IncidentRun } from "./run/run-incident.ts"
-import { applyEvent } from "./run/simulation.ts"
+import { describeEnding } from "./report/ending-text.ts"
+import { applyEvent } from "./run/apply-event.ts"
 import { searchTimings } from "./timings/search.ts"
 
 const nameOf = (event: string) => event.split(" ")[0] as string

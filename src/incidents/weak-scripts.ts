@@ -9,7 +9,7 @@ import {
 } from "../../properties/kafka/stored-partitions.ts"
 import { producerAcks, topicOf } from "../model/broker/index.ts"
 import type { LossName } from "../report/losses.ts"
-import type { KafkaConfig } from "./plan/cluster.ts"
+import type { KafkaConfig } from "./resolve/cluster.ts"
 
 /** Nothing settles between the events of one item. */
 type Items = readonly (readonly string[])[]

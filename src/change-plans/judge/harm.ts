@@ -1,6 +1,6 @@
 // A breach in one slice, as a harm to partitions of the real cluster.
 
-import { nameCause } from "../../incidents/findings/find.ts"
+import { nameCause } from "../../incidents/judge/findings/find.ts"
 import type { Cause } from "../../report/report.ts"
 import type { Breach, Trial } from "../runs/slice-runs.ts"
 import type { Placement } from "../slices/placements.ts"

@@ -1,7 +1,7 @@
 // The spellings that only a plan has: waits, steps for each server, and requests for each partition or topic.
 
-import { InvalidEvent } from "../../incidents/events/vocabulary.ts"
-import { splitEvents } from "../../incidents/read/event-text.ts"
+import { splitEvents } from "../../incidents/language/event-text.ts"
+import { InvalidEvent } from "../../incidents/language/vocabulary.ts"
 
 /** One item of `plan`: a text, or the texts of simultaneous events. */
 export type PlanItem = string | readonly string[]

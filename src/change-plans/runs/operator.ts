@@ -7,7 +7,7 @@
 
 import { isKraft, type KafkaClusterState } from "../../../properties/kafka/stored-partitions.ts"
 import { findPartition } from "../../incidents/events/kafka-arguments.ts"
-import type { AppliedEvent } from "../../incidents/run/simulation.ts"
+import type { AppliedEvent } from "../../incidents/run/apply-event.ts"
 import { topicOf } from "../../model/broker/index.ts"
 import { isSameServer, type Server } from "../cluster.ts"
 import type { Slice } from "../slices/slice.ts"

@@ -1,7 +1,7 @@
 // Draws a failure that comes between two messages, with the races that a suite has.
 
 import type { Chance } from "../../engine/index.ts"
-import { toStepName, withRace } from "../../incidents/read/race-text.ts"
+import { toStepName, withRace } from "../../incidents/language/race-text.ts"
 import type { Outage } from "../steps/failures.ts"
 import type { SliceRuns, Trial } from "./slice-runs.ts"
 

@@ -1,6 +1,6 @@
 // Chooses the brokers for `reassign each partition …`.
 
-import { InvalidEvent } from "../../incidents/events/vocabulary.ts"
+import { InvalidEvent } from "../../incidents/language/vocabulary.ts"
 
 export interface Destinations {
   /** In ascending order. */

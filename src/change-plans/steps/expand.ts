@@ -1,6 +1,6 @@
 // Expands the written steps of a plan into half steps on the whole cluster.
 
-import { InvalidEvent } from "../../incidents/events/vocabulary.ts"
+import { InvalidEvent } from "../../incidents/language/vocabulary.ts"
 import { atPlace } from "../../incidents/read/incident-file.ts"
 import { groupBy } from "../../support/collections.ts"
 import type { DataPath } from "../../support/problem.ts"

@@ -1,6 +1,6 @@
 // The unplanned failures that a check tries.
 
-import { InvalidEvent } from "../../incidents/events/vocabulary.ts"
+import { InvalidEvent } from "../../incidents/language/vocabulary.ts"
 import { atPlace } from "../../incidents/read/incident-file.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import { type Server, serverOfVoter } from "../cluster.ts"

@@ -1,7 +1,7 @@
 // Turns one event of a plan into operations, and checks its names against the whole cluster.
 
-import { InvalidEvent, nameOfWord, needsOf } from "../../incidents/events/vocabulary.ts"
-import { matchPlaceholders, parseEvent } from "../../incidents/read/event-text.ts"
+import { matchPlaceholders, parseEvent } from "../../incidents/language/event-text.ts"
+import { InvalidEvent, nameOfWord, needsOf } from "../../incidents/language/vocabulary.ts"
 import { partitionName, topicOf } from "../../model/broker/index.ts"
 import { votersMax } from "../../model/sizes.ts"
 import { formatSuggestion, joinTruncated } from "../../support/nearest.ts"

@@ -1,7 +1,7 @@
 import { isNone } from "../../commands/check/options.ts"
 import type { Candidates } from "../../commands/replay/guesses.ts"
 import { loadReplay } from "../../commands/replay/replay.ts"
-import { describeEarlyEnd } from "../../incidents/result/ending-text.ts"
+import { describeEarlyEnd } from "../../incidents/report/ending-text.ts"
 import { formatCommandLine } from "../../support/command-line.ts"
 import { QuorateError } from "../../support/errors.ts"
 import type { CommandContext } from "../context.ts"

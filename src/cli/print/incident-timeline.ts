@@ -5,15 +5,15 @@ import { replay } from "../../engine/index.ts"
 import { markViolation } from "../../formats/picture/run.ts"
 import { type LossStep, shownStepsMax } from "../../formats/trace/timeline.ts"
 import { formatWhere } from "../../formats/trace/where.ts"
-import type { DrivenState } from "../../incidents/events/vocabulary.ts"
+import type { DrivenState } from "../../incidents/language/vocabulary.ts"
 import type { IncidentTrace } from "../../incidents/load.ts"
-import { describeEnding } from "../../incidents/result/ending-text.ts"
+import { describeEnding } from "../../incidents/report/ending-text.ts"
 import {
   formatDigest,
   formatHeading,
   type IncidentViolation,
   selectParts,
-} from "../../incidents/result/timeline-parts.ts"
+} from "../../incidents/report/timeline-parts.ts"
 import type { ReportParts } from "../../page/page-report.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatCount, formatNumber, wrapText } from "../../support/text.ts"

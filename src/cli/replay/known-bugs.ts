@@ -10,7 +10,7 @@ import { propertiesByName } from "../../formats/spec/system.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import { shownStepsMax } from "../../formats/trace/timeline.ts"
 import { findTracedBugId } from "../../formats/trace/traced-bug.ts"
-import type { RunFinding } from "../../incidents/findings/evidence.ts"
+import type { RunFinding } from "../../incidents/judge/findings/evidence.ts"
 import { describeRemedies } from "../print/known-bug-text.ts"
 
 /** The bug that a trace of the package names, and those behind the findings and the stalls of a replay. */

@@ -4,8 +4,8 @@ import { sameData } from "../../engine/data.ts"
 import { runFairly } from "../../engine/healing.ts"
 import { isNotice, type Property, replay, type Step } from "../../engine/index.ts"
 import { checkPropertyAt } from "../../formats/trace/judge.ts"
-import type { RunEvidence } from "../../incidents/findings/evidence.ts"
-import type { RunLosses } from "../../incidents/result/loss-watch.ts"
+import type { RunEvidence } from "../../incidents/judge/findings/evidence.ts"
+import type { RunLosses } from "../../incidents/judge/losses/loss-watch.ts"
 import type { LoadedTrace } from "./load.ts"
 
 export interface Aftermath extends RunLosses {

@@ -2,7 +2,7 @@
 
 import { type Property, SituationWatch, type Step } from "../../engine/index.ts"
 import type { Incident } from "../../incidents/load.ts"
-import { listIncidentValues } from "../../incidents/written-values.ts"
+import { listIncidentValues } from "../../incidents/report/written-values.ts"
 import { type Doubt, doubtUnexercised, exerciseAdvice, findIdleSettings } from "../../search/doubts.ts"
 import { doubtWrittenValues } from "../../search/written-values.ts"
 import { addedRules } from "./harmless.ts"

@@ -2,13 +2,13 @@
 // prevented a loss or an outage, and the bugs of the release that the model cannot show.
 
 import type { CatalogueBug } from "../../formats/spec/release-bugs.ts"
-import { listIncidentFindings } from "../findings/of-incident.ts"
+import { listIncidentFindings } from "../judge/findings/of-incident.ts"
+import type { Timings } from "../judge/rerun.ts"
 import type { IncidentTrace } from "../load.ts"
 import { settledTiming } from "../run/timing.ts"
 import { findKnownCauses } from "./known-cause.ts"
 import { describeOutageRemedy, findOutageRemedy } from "./outages.ts"
 import { describePreventions, findPreventions, type Prevention } from "./prevention.ts"
-import type { Timings } from "./rerun.ts"
 import { describeUnmodelledBugs, listUnmodelledBugs } from "./unmodelled-bugs.ts"
 
 export interface Advice {

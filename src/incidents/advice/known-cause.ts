@@ -4,9 +4,9 @@
 // A bug is named only if its fix alone removes the harm, and every event has the same effect as without it.
 
 import { collectFixes, type KnownBug, listKnownBugs } from "../../formats/spec/known-bugs.ts"
+import type { IncidentRun } from "../judge/judge-incident.ts"
+import { hasLoss, rerun, type Timings } from "../judge/rerun.ts"
 import type { IncidentTrace } from "../load.ts"
-import type { IncidentRun } from "../run/run-incident.ts"
-import { hasLoss, rerun, type Timings } from "./rerun.ts"
 
 const hasStall = ({ ending }: IncidentRun): boolean =>
   ending.troubles.some(({ kind }) => kind === "stuck" || kind === "vanished")

@@ -7,12 +7,12 @@ import { internalTopicKeys } from "../../model/transactions/replicated/config.ts
 import { groupBy } from "../../support/collections.ts"
 import { formatList } from "../../support/text.ts"
 import { partAt } from "../../support/validate.ts"
+import { hasLoss, rerun, type Timings } from "../judge/rerun.ts"
+import { realConfigOf } from "../judge/troubles/real-cluster.ts"
+import type { Trouble } from "../judge/troubles/trouble.ts"
 import type { IncidentTrace } from "../load.ts"
-import type { KafkaConfig } from "../plan/cluster.ts"
-import { realConfigOf } from "../result/real-cluster.ts"
-import type { Trouble } from "../result/trouble.ts"
+import type { KafkaConfig } from "../resolve/cluster.ts"
 import type { Preventions } from "./prevention.ts"
-import { hasLoss, rerun, type Timings } from "./rerun.ts"
 
 interface Change {
   readonly setting: string

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { buildVariants } from "../../cli/list/variants.ts"
-import { hasKey } from "../plan/grain.ts"
+import { nameOfWord } from "../language/vocabulary.ts"
+import { hasKey } from "../resolve/grain.ts"
 import { vocabularies } from "./vocabularies.ts"
-import { nameOfWord } from "./vocabulary.ts"
 
 /** The faults, requests and repairs that have no event, each with the reason. */
 const withoutEvent: Record<string, string> = {

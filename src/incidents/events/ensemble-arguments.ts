@@ -3,9 +3,9 @@
 import type { ProcessName } from "../../model/network/state.ts"
 import { leaderServer, type ZooKeeperState } from "../../model/zookeeper/index.ts"
 import { partAt } from "../../support/validate.ts"
-import type { EventDraft } from "../run/event-draft.ts"
+import type { EventDraft } from "../language/event-draft.ts"
+import { ImpossibleEvent, InvalidEvent, parseId } from "../language/vocabulary.ts"
 import { defineArgument, type WordArgument } from "./step-word.ts"
-import { ImpossibleEvent, InvalidEvent, parseId } from "./vocabulary.ts"
 
 type Draft = Pick<EventDraft<ZooKeeperState>, "state" | "config">
 

@@ -1,9 +1,9 @@
 // The finer faults of ZooKeeper's servers and clients. Each is one step of the model.
 
 import type { ZooKeeperState } from "../../model/zookeeper/index.ts"
+import type { EventWord } from "../language/vocabulary.ts"
 import { clientArgument, serverArgument } from "./ensemble-arguments.ts"
 import { asField, crashFirst, keyword, optional, type StepEvent, stepWord } from "./step-word.ts"
-import type { EventWord } from "./vocabulary.ts"
 
 type Word = EventWord<ZooKeeperState>
 

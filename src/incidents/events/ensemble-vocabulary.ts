@@ -1,13 +1,13 @@
 // The events of a ZooKeeper ensemble, and the order of its timeouts.
 
 import type { ZooKeeperState } from "../../model/zookeeper/index.ts"
+import type { Vocabulary, WantedChoice } from "../language/vocabulary.ts"
 import { ensembleWords, sendRequest } from "./ensemble.ts"
 import { ensembleFaultWords } from "./ensemble-faults.ts"
 import { ensembleEventNeeds } from "./needs.ts"
 import { networkWords } from "./network.ts"
 import { rackWords } from "./racks.ts"
 import { timingWords } from "./timing.ts"
-import type { Vocabulary, WantedChoice } from "./vocabulary.ts"
 
 export const ensembleGrain = { key: "zookeeper.grain", levels: ["atomic", "zab", "server"] } as const
 

@@ -4,9 +4,7 @@ import type { Step } from "../../engine/index.ts"
 import type { ProcessName } from "../../model/network/state.ts"
 import { parentPath } from "../../model/zookeeper/data/paths.ts"
 import { leaderServer, serverProcess, type ZooKeeperState } from "../../model/zookeeper/index.ts"
-import type { EventDraft } from "../run/event-draft.ts"
-import { clientArgument, resolveClient, resolveServer } from "./ensemble-arguments.ts"
-import { listPossibleChoices, offerMemberLists } from "./step-word.ts"
+import type { EventDraft } from "../language/event-draft.ts"
 import {
   type EventWord,
   FailedRequest,
@@ -14,7 +12,9 @@ import {
   InvalidEvent,
   NeedlessEvent,
   type WantedChoice,
-} from "./vocabulary.ts"
+} from "../language/vocabulary.ts"
+import { clientArgument, resolveClient, resolveServer } from "./ensemble-arguments.ts"
+import { listPossibleChoices, offerMemberLists } from "./step-word.ts"
 
 type Draft = EventDraft<ZooKeeperState>
 

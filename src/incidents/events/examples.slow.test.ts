@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest"
 import { load } from "../../../test/helpers/incidents.ts"
 import { replay } from "../../engine/index.ts"
-import { type AppliedEvent, applyEvent, settleSimulation } from "../run/simulation.ts"
+import { nameOfWord } from "../language/vocabulary.ts"
+import { type AppliedEvent, applyEvent, settleSimulation } from "../run/apply-event.ts"
 import { type Ending, endingOf } from "./endings.ts"
 import { vocabularies } from "./vocabularies.ts"
-import { nameOfWord } from "./vocabulary.ts"
 
 type Example = readonly [events: string, config?: object]
 

@@ -14,9 +14,9 @@ import { type CombinedNode, listCombinedNodes } from "../../model/kraft/kraft.ts
 import { newestVersion } from "../../model/kraft/metadata-log.ts"
 import { readVotersAt } from "../../model/kraft/quorum/voter-records.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
-import type { EventDraft } from "../run/event-draft.ts"
+import type { EventDraft } from "../language/event-draft.ts"
+import { type EventWord, ImpossibleEvent, InvalidEvent, parseId } from "../language/vocabulary.ts"
 import { defineArgument, listValues, type WordArgument } from "./step-word.ts"
-import { type EventWord, ImpossibleEvent, InvalidEvent, parseId } from "./vocabulary.ts"
 
 export type KafkaDraft = EventDraft<KafkaClusterState>
 

@@ -6,6 +6,7 @@ import { brokerProcess } from "../../model/broker/index.ts"
 import type { CombinedNode } from "../../model/kraft/kraft.ts"
 import { controllerName, votersOf } from "../../model/kraft/quorum/voters.ts"
 import type { ProcessName } from "../../model/network/state.ts"
+import { ImpossibleEvent, InvalidEvent, NeedlessEvent } from "../language/vocabulary.ts"
 import {
   findNode,
   type KafkaDraft,
@@ -15,7 +16,6 @@ import {
   resolvePartition,
 } from "./kafka-arguments.ts"
 import { isReplication, refreshMetadata } from "./kafka-clients.ts"
-import { ImpossibleEvent, InvalidEvent, NeedlessEvent } from "./vocabulary.ts"
 
 const brokerWord = (
   name: string,

@@ -4,10 +4,10 @@ import { type KafkaClusterState, replicaOf } from "../../../properties/kafka/sto
 import type { Step } from "../../engine/index.ts"
 import { clientProcess, producerAcks, topicOf } from "../../model/broker/index.ts"
 import { partAt } from "../../support/validate.ts"
+import { FailedRequest, InvalidEvent, type WantedChoice } from "../language/vocabulary.ts"
 import { findPartition, type KafkaDraft, type KafkaWord, resolvePartition } from "./kafka-arguments.ts"
 import { explainImpossible } from "./reasons.ts"
 import { listValues } from "./step-word.ts"
-import { FailedRequest, InvalidEvent, type WantedChoice } from "./vocabulary.ts"
 
 /** A consumer fetches, and checks its position, only when it polls. */
 export const polling = ["Consume", "ValidatePosition"]

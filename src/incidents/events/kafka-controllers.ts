@@ -3,12 +3,12 @@
 import { controllerName } from "../../model/kraft/quorum/voters.ts"
 import type { ClusterState } from "../../model/zk-mode/index.ts"
 import { partAt } from "../../support/validate.ts"
-import type { EventDraft } from "../run/event-draft.ts"
+import type { EventDraft } from "../language/event-draft.ts"
+import { InvalidEvent } from "../language/vocabulary.ts"
 import { restartServer } from "./ensemble.ts"
 import { resolveServer } from "./ensemble-arguments.ts"
 import { findNode, type KafkaDraft, type KafkaWord, resolveController } from "./kafka-arguments.ts"
 import { crashNode, restartWithLoss } from "./kafka-brokers.ts"
-import { InvalidEvent } from "./vocabulary.ts"
 
 /** Starts a controller again in one of the model's ways. A running one crashes first. */
 function restartController(draft: KafkaDraft, action: string, word: string | undefined): void {

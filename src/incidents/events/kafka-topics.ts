@@ -11,6 +11,7 @@ import { sameData } from "../../engine/data.ts"
 import type { CommittedPartition } from "../../model/broker/index.ts"
 import type { TopicConfig } from "../../model/broker/topics-config.ts"
 import { partAt } from "../../support/validate.ts"
+import { FailedRequest, ImpossibleEvent, InvalidEvent, NeedlessEvent, UnmetNeed } from "../language/vocabulary.ts"
 import { type AdminChoice, explainAdminRefusal, findAdminObstacle, isExpansionBlocked } from "./admin-refusals.ts"
 import {
   findPartition,
@@ -23,7 +24,6 @@ import {
 } from "./kafka-arguments.ts"
 import { isReplication } from "./kafka-clients.ts"
 import { findErrorName, hasController } from "./reasons.ts"
-import { FailedRequest, ImpossibleEvent, InvalidEvent, NeedlessEvent, UnmetNeed } from "./vocabulary.ts"
 
 type Condition = (state: KafkaClusterState) => boolean
 

@@ -6,6 +6,7 @@ import { offsetsLog, type TxnLogEntries } from "../../model/transactions/entries
 import { isIdle, isSubscribed } from "../../model/transactions/group/membership.ts"
 import { hasPendingOffset } from "../../model/transactions/offsets/offsets-log.ts"
 import { producerCall } from "../../model/transactions/transactions.ts"
+import { FailedRequest, ImpossibleEvent, InvalidEvent, NeedlessEvent } from "../language/vocabulary.ts"
 import type { KafkaDraft, KafkaWord } from "./kafka-arguments.ts"
 import { endTransaction, offerFields, takeOrExplain } from "./kafka-transactions.ts"
 import { offerCallers } from "./kafka-transactions-faults.ts"
@@ -22,7 +23,6 @@ import {
   stateOf,
 } from "./kafka-transactions-state.ts"
 import { awaitResponse } from "./kafka-transactions-timing.ts"
-import { FailedRequest, ImpossibleEvent, InvalidEvent, NeedlessEvent } from "./vocabulary.ts"
 
 /** The instance that an event names, or else the one that `choose` gives. */
 function resolveMember(draft: KafkaDraft, word: string | undefined, choose: (draft: KafkaDraft) => number): number {

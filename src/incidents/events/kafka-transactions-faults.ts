@@ -6,7 +6,8 @@
 import { noBroker } from "../../model/broker/index.ts"
 import { transactionLog } from "../../model/transactions/entries.ts"
 import { isLateCall, producerCall } from "../../model/transactions/transactions.ts"
-import { findNamedSteps, type NamedSteps } from "../run/race.ts"
+import { findNamedSteps, type NamedSteps } from "../language/named-steps.ts"
+import { ImpossibleEvent, type WantedChoice } from "../language/vocabulary.ts"
 import type { KafkaDraft, KafkaWord } from "./kafka-arguments.ts"
 import { beginTransaction, offerFields, sendRecord, takeOrExplain } from "./kafka-transactions.ts"
 import {
@@ -25,7 +26,6 @@ import {
 } from "./kafka-transactions-state.ts"
 import { awaitResponse } from "./kafka-transactions-timing.ts"
 import { listPossibleChoices } from "./step-word.ts"
-import { ImpossibleEvent, type WantedChoice } from "./vocabulary.ts"
 
 const listLateCalls = (draft: KafkaDraft): readonly string[] =>
   Object.entries(stateOf(draft).calls).flatMap(([name, call]) => (call && isLateCall(name) ? name : []))

@@ -7,9 +7,9 @@ import { isServing } from "../../model/broker/liveness.ts"
 import type { TransactionRules } from "../../model/transactions/config.ts"
 import type { TransactionalState } from "../../model/transactions/state.ts"
 import { partAt } from "../../support/validate.ts"
+import { FailedRequest, ImpossibleEvent, InvalidEvent, parseId } from "../language/vocabulary.ts"
 import { findPartition, type KafkaDraft, resolvePartition } from "./kafka-arguments.ts"
 import { listValues } from "./step-word.ts"
-import { FailedRequest, ImpossibleEvent, InvalidEvent, parseId } from "./vocabulary.ts"
 
 export type TransactionalCluster = KafkaClusterState & TransactionalState
 

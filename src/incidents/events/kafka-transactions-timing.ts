@@ -8,6 +8,7 @@ import type { Step } from "../../engine/index.ts"
 import { offsetsLog, transactionLog } from "../../model/transactions/entries.ts"
 import type { TxnRequest } from "../../model/transactions/requests.ts"
 import { producerCall } from "../../model/transactions/transactions.ts"
+import type { WantedChoice } from "../language/vocabulary.ts"
 import type { KafkaDraft } from "./kafka-arguments.ts"
 import {
   explainOutage,
@@ -16,7 +17,6 @@ import {
   stateOf,
   type TransactionalCluster,
 } from "./kafka-transactions-state.ts"
-import type { WantedChoice } from "./vocabulary.ts"
 
 const atCoordinator = ["HandleInitProducerId", "HandleAddPartitions", "HandleEndTxn", "VerifyPartition"]
 const atLeader = ["ReceiveRecord", "AppendMarker"]

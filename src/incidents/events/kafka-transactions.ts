@@ -5,6 +5,13 @@ import { replicaOf } from "../../../properties/kafka/stored-partitions.ts"
 import type { Model } from "../../engine/index.ts"
 import type { TxnResult } from "../../model/transactions/entries.ts"
 import type { TransactionalState } from "../../model/transactions/state.ts"
+import {
+  FailedRequest,
+  ImpossibleEvent,
+  InvalidEvent,
+  NeedlessEvent,
+  type WantedChoice,
+} from "../language/vocabulary.ts"
 import { findPartition, type KafkaDraft, type KafkaWord } from "./kafka-arguments.ts"
 import {
   explainBusy,
@@ -24,7 +31,6 @@ import {
 } from "./kafka-transactions-state.ts"
 import { awaitResponse } from "./kafka-transactions-timing.ts"
 import { listPossibleChoices } from "./step-word.ts"
-import { FailedRequest, ImpossibleEvent, InvalidEvent, NeedlessEvent, type WantedChoice } from "./vocabulary.ts"
 
 /** Builds an event's `offer`, the arguments that random runs may give it, from some fields of the enabled steps. */
 export const offerFields =

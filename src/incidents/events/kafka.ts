@@ -2,6 +2,7 @@
 
 import { isKraft, type KafkaClusterState, storedPartitions } from "../../../properties/kafka/stored-partitions.ts"
 import type { Step } from "../../engine/index.ts"
+import type { Timeouts, Vocabulary, WantedChoice } from "../language/vocabulary.ts"
 import { ensembleElections, ensembleGrain } from "./ensemble-vocabulary.ts"
 import type { KafkaDraft, KafkaWord } from "./kafka-arguments.ts"
 import { brokerFaultWords } from "./kafka-broker-faults.ts"
@@ -19,7 +20,6 @@ import { kraftEventNeeds, zooKeeperModeEventNeeds } from "./needs.ts"
 import { networkWords } from "./network.ts"
 import { rackWords } from "./racks.ts"
 import { timingWords } from "./timing.ts"
-import type { Timeouts, Vocabulary, WantedChoice } from "./vocabulary.ts"
 import { zooKeeperModeFaultWords } from "./zk-mode-faults.ts"
 
 const timeouts: Timeouts<KafkaClusterState> = {

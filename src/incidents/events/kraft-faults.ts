@@ -4,6 +4,7 @@
 import type { KafkaClusterState } from "../../../properties/kafka/stored-partitions.ts"
 import type { KraftCluster } from "../../model/kraft/index.ts"
 import { partAt } from "../../support/validate.ts"
+import { FailedRequest, ImpossibleEvent, InvalidEvent } from "../language/vocabulary.ts"
 import {
   brokerArgument,
   controllerArgument,
@@ -22,7 +23,6 @@ import {
   type StepEvent,
   stepWord,
 } from "./step-word.ts"
-import { FailedRequest, ImpossibleEvent, InvalidEvent } from "./vocabulary.ts"
 
 const ofController: readonly KafkaArgument[] = [controllerArgument]
 

@@ -10,8 +10,8 @@ import { votersMax } from "../../model/sizes.ts"
 import { inputsMax } from "../../model/transactions/behaviour/group.ts"
 import { producersMax } from "../../model/transactions/config.ts"
 import { partAt } from "../../support/validate.ts"
+import type { EventNeeds, Settings } from "../language/vocabulary.ts"
 import { listRackNames } from "./racks.ts"
-import type { EventNeeds, Settings } from "./vocabulary.ts"
 
 type NeedsByEvent = Readonly<Record<string, EventNeeds>>
 

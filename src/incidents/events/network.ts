@@ -2,9 +2,9 @@
 
 import { type ProcessName, splitLink } from "../../model/network/state.ts"
 import { formatSuggestion, joinTruncated } from "../../support/nearest.ts"
-import type { EventDraft } from "../run/event-draft.ts"
+import type { EventDraft } from "../language/event-draft.ts"
+import { type DrivenState, type EventWord, InvalidEvent } from "../language/vocabulary.ts"
 import { asField, defineArgument, keyword, listValues, stepWord } from "./step-word.ts"
-import { type DrivenState, type EventWord, InvalidEvent } from "./vocabulary.ts"
 
 /** A number stands for the process with that `prefix`: a broker of a cluster, or a server of an ensemble. */
 function resolveProcess<S extends DrivenState>({ state }: EventDraft<S>, prefix: string, word: string): ProcessName {

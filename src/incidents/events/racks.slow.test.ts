@@ -2,7 +2,7 @@ import * as fc from "fast-check"
 import { clusterRuns, simulate, troublesOf } from "quorate"
 import { describe, expect, test } from "vitest"
 import { load, recommended } from "../../../test/helpers/incidents.ts"
-import { describeEnding } from "../result/ending-text.ts"
+import { describeEnding } from "../report/ending-text.ts"
 
 const racks = { a: [1, 2], b: [3] }
 const oneEach = { a: [1], b: [2], c: [3] }

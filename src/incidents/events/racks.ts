@@ -5,10 +5,16 @@ import { findNumberedCrash, type SiteCrash, type SitesConfig } from "../../model
 import { formatSuggestion } from "../../support/nearest.ts"
 import { formatList } from "../../support/text.ts"
 import { partAt } from "../../support/validate.ts"
-import type { EventDraft } from "../run/event-draft.ts"
+import type { EventDraft } from "../language/event-draft.ts"
+import {
+  type DrivenState,
+  type EventWord,
+  ImpossibleEvent,
+  InvalidEvent,
+  type WantedChoice,
+} from "../language/vocabulary.ts"
 import type { KafkaDraft } from "./kafka-arguments.ts"
 import { endBroker } from "./kafka-brokers.ts"
-import { type DrivenState, type EventWord, ImpossibleEvent, InvalidEvent, type WantedChoice } from "./vocabulary.ts"
 
 const sitesOf = (config: unknown): SitesConfig => partAt(config, ["sites"]) as SitesConfig
 

@@ -6,10 +6,10 @@ import { partitionsAtMost } from "../../model/broker/topics-config.ts"
 import type { ClusterEvent } from "../../model/reduction/cluster-event.ts"
 import type { RealCluster } from "../../model/reduction/real-cluster.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
-import { matchPlaceholders } from "../read/event-text.ts"
-import type { PlannedEvent } from "../run/simulation.ts"
+import { matchPlaceholders } from "../language/event-text.ts"
+import { ImpossibleEvent, InvalidEvent, nameOfWord } from "../language/vocabulary.ts"
+import type { PlannedEvent } from "../run/apply-event.ts"
 import { type KafkaDraft, resolveBroker, resolveController } from "./kafka-arguments.ts"
-import { ImpossibleEvent, InvalidEvent, nameOfWord } from "./vocabulary.ts"
 
 /** These change nothing but the broker or rack that they name. */
 const ofBrokers =

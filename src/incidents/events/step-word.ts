@@ -3,9 +3,15 @@
 import type { Model } from "../../engine/index.ts"
 import { listEnabledSteps, listSteps } from "../../engine/walk.ts"
 import { formatList } from "../../support/text.ts"
-import type { EventDraft } from "../run/event-draft.ts"
+import type { EventDraft } from "../language/event-draft.ts"
+import {
+  type DrivenState,
+  type EventWord,
+  ImpossibleEvent,
+  InvalidEvent,
+  type WantedChoice,
+} from "../language/vocabulary.ts"
 import { explainImpossible } from "./reasons.ts"
-import { type DrivenState, type EventWord, ImpossibleEvent, InvalidEvent, type WantedChoice } from "./vocabulary.ts"
 
 /** An argument of an event, and the field of a choice that it stands for. */
 export interface WordArgument<S extends DrivenState> {

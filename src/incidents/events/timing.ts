@@ -1,6 +1,6 @@
 // The events that go with races. They take no step of their own.
 
-import { type DrivenState, type EventWord, NeedlessEvent } from "./vocabulary.ts"
+import { type DrivenState, type EventWord, NeedlessEvent } from "../language/vocabulary.ts"
 
 export const timingWords = <S extends DrivenState>(): readonly EventWord<S>[] => [
   {

@@ -1,7 +1,7 @@
+import type { DrivenState, Vocabulary } from "../language/vocabulary.ts"
 import type { DrivenModelName } from "../model-names.ts"
 import { ensembleVocabulary } from "./ensemble-vocabulary.ts"
 import { kraftVocabulary, zooKeeperModeVocabulary } from "./kafka.ts"
-import type { DrivenState, Vocabulary } from "./vocabulary.ts"
 
 const byModel = { kraft: kraftVocabulary, cluster: zooKeeperModeVocabulary, zookeeper: ensembleVocabulary }
 

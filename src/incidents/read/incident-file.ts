@@ -19,10 +19,10 @@ import { formatList, formatNumber } from "../../support/text.ts"
 import { checkDocument, validateData } from "../../support/validate.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
 import { vocabularies } from "../events/vocabularies.ts"
-import { type DrivenState, type EventWord, InvalidEvent, type Vocabulary } from "../events/vocabulary.ts"
+import { parseEvent, splitEvents } from "../language/event-text.ts"
+import { type DrivenState, type EventWord, InvalidEvent, type Vocabulary } from "../language/vocabulary.ts"
 import { drivenModelNames } from "../model-names.ts"
-import type { PlannedEvent } from "../run/simulation.ts"
-import { parseEvent, splitEvents } from "./event-text.ts"
+import type { PlannedEvent } from "../run/apply-event.ts"
 
 /** The broker or server that leads at the start, or one broker for each topic. */
 export type FirstLeader = number | Readonly<Record<string, number>>

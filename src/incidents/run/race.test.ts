@@ -2,7 +2,7 @@ import fc from "fast-check"
 import { isrOf, leaderOf, lostRecords, simulate, step, timelineOf, troublesOf, violationsOf } from "quorate"
 import { describe, expect, test } from "vitest"
 import { load } from "../../../test/helpers/incidents.ts"
-import { splitRace, withRace } from "../read/race-text.ts"
+import { splitRace, withRace } from "../language/race-text.ts"
 
 const listActions = (events: readonly string[]) =>
   load({ model: "kraft", config: {}, events }).incident.steps.map(({ action }) => action)

@@ -1,8 +1,8 @@
 // What makes one timing worse than another, in an operator's eyes.
 
-import type { Loss } from "../result/losses.ts"
-import { listWorseTroubles } from "../result/trouble.ts"
-import type { Ending } from "../run/run-incident.ts"
+import type { Ending } from "../judge/judge-incident.ts"
+import type { Loss } from "../judge/losses/losses.ts"
+import { listWorseTroubles } from "../judge/troubles/trouble.ts"
 
 export type Harm = "loss" | "outage"
 

@@ -3,7 +3,7 @@
 import type { KnownBug } from "../../formats/spec/known-bugs.ts"
 import { collectFixes } from "../../formats/spec/known-bugs.ts"
 import { withValue } from "../../formats/spec/profiled-config.ts"
-import { describeViolations } from "../../incidents/findings/text.ts"
+import { describeViolations } from "../../incidents/report/findings-text.ts"
 import type { Report } from "../../report/report.ts"
 import { dropChunks } from "../../support/drop-chunks.ts"
 import { QuorateError } from "../../support/errors.ts"

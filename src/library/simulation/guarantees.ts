@@ -5,7 +5,7 @@ import { type AllowedLosses, withAllowedLosses } from "../../formats/spec/allowe
 import { findUserChoices, type UserChoices } from "../../formats/spec/chosen.ts"
 import { profileIn } from "../../formats/spec/configuration.ts"
 import { resolveProfile } from "../../formats/spec/profiles.ts"
-import { listReleaseBugs } from "../../incidents/findings/known-bugs.ts"
+import { listReleaseBugs } from "../../incidents/judge/findings/known-bugs.ts"
 import { newSearchContext, type SearchContext } from "../../search/context.ts"
 import { createPlan, selectPlanProperties } from "../../search/plan.ts"
 import { cached, mapValues } from "../../support/collections.ts"

@@ -1,8 +1,8 @@
 // Checks the properties of a simulation along its steps. A run that ends in a race settles first, as an incident does.
 
 import type { Property, Step, Violation } from "../../engine/index.ts"
-import { RunJudge } from "../../incidents/result/judge.ts"
-import { type AppliedEvent, isAtRest, settleSimulation } from "../../incidents/run/simulation.ts"
+import { RunJudge } from "../../incidents/judge/run-judge.ts"
+import { type AppliedEvent, isAtRest, settleSimulation } from "../../incidents/run/apply-event.ts"
 import { cached } from "../../support/collections.ts"
 import { guaranteesOf } from "./guarantees.ts"
 import { listLinks, type SimulationLink } from "./links.ts"

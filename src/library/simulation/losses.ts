@@ -1,6 +1,6 @@
 // The losses of a simulation. One watch moves along its events, so a question after each event costs only that event.
 
-import { LossWatch, type RunLosses } from "../../incidents/result/loss-watch.ts"
+import { LossWatch, type RunLosses } from "../../incidents/judge/losses/loss-watch.ts"
 import { cached } from "../../support/collections.ts"
 import { firstStateOf, forEachStep, type SimulationLink } from "./links.ts"
 

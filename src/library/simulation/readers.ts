@@ -1,9 +1,9 @@
 // Questions about a whole simulation. Nothing is checked before somebody asks, so `step` pays for none of them.
 
 import type { Where } from "../../engine/index.ts"
-import type { Loss } from "../../incidents/result/losses.ts"
-import type { Trouble } from "../../incidents/result/trouble.ts"
-import { listTroubles } from "../../incidents/result/troubles.ts"
+import type { Loss } from "../../incidents/judge/losses/losses.ts"
+import type { Trouble } from "../../incidents/judge/troubles/trouble.ts"
+import { listTroubles } from "../../incidents/judge/troubles/troubles.ts"
 import type { Judged } from "../../report/report.ts"
 import { cached } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"

@@ -1,11 +1,11 @@
 // What the events of a simulation have harmed, and why. `replay` derives its findings with the same function.
 
 import type { Property } from "../../engine/index.ts"
-import type { RunCluster, RunFinding } from "../../incidents/findings/evidence.ts"
-import { listFindings } from "../../incidents/findings/find.ts"
-import type { RunLosses } from "../../incidents/result/loss-watch.ts"
-import type { AppliedEvent } from "../../incidents/run/simulation.ts"
-import { isAtRest } from "../../incidents/run/simulation.ts"
+import type { RunCluster, RunFinding } from "../../incidents/judge/findings/evidence.ts"
+import { listFindings } from "../../incidents/judge/findings/find.ts"
+import type { RunLosses } from "../../incidents/judge/losses/loss-watch.ts"
+import type { AppliedEvent } from "../../incidents/run/apply-event.ts"
+import { isAtRest } from "../../incidents/run/apply-event.ts"
 import { cached } from "../../support/collections.ts"
 import { guaranteesOf } from "./guarantees.ts"
 import { judgeEvents, judgeRun, listApplied, listSteps, type RunFindings, withSettling } from "./judge-run.ts"

@@ -3,7 +3,7 @@
 import { type Chance, hashName } from "../../engine/index.ts"
 import { newChance, newSeededRandom } from "../../engine/random/generate/chance.ts"
 import { type Guess, stateGuess } from "../../formats/spec/resolve-cluster.ts"
-import { nameOfWord, needsOf } from "../../incidents/events/vocabulary.ts"
+import { nameOfWord, needsOf } from "../../incidents/language/vocabulary.ts"
 import { cached } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { listOffers } from "./draw-event.ts"

@@ -3,9 +3,9 @@
 
 import type { Where } from "../../engine/index.ts"
 import type { KnownBug } from "../../formats/spec/known-bugs.ts"
-import { nameOfWord } from "../../incidents/events/vocabulary.ts"
-import type { RunFinding } from "../../incidents/findings/evidence.ts"
-import { toBugCause } from "../../incidents/findings/known-bugs.ts"
+import type { RunFinding } from "../../incidents/judge/findings/evidence.ts"
+import { toBugCause } from "../../incidents/judge/findings/known-bugs.ts"
+import { nameOfWord } from "../../incidents/language/vocabulary.ts"
 import { decide, type Evidence, findTolerance } from "../../report/decide.ts"
 import type { Finding, Judged, Report } from "../../report/report.ts"
 import { isStrictAbout, type Strictness } from "../strictness.ts"

@@ -1,7 +1,7 @@
 // Smaller lists of events, and the same events for a cluster with fewer servers. Each is only a candidate: the test decides.
 
-import { nameOfWord, type ParsedEvent, type Race } from "../../incidents/events/vocabulary.ts"
-import { splitRace, withRace } from "../../incidents/read/race-text.ts"
+import { splitRace, withRace } from "../../incidents/language/race-text.ts"
+import { nameOfWord, type ParsedEvent, type Race } from "../../incidents/language/vocabulary.ts"
 import { dropChunks } from "../../support/drop-chunks.ts"
 
 /** Each item is a list, which may have one event. */

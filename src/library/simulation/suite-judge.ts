@@ -1,7 +1,7 @@
 // Remembers why the runs of a suite have failed, and the known bugs and allowed losses that the other runs have hit.
 
-import type { RunFinding } from "../../incidents/findings/evidence.ts"
-import { isAboutLoss } from "../../incidents/result/loss-properties.ts"
+import type { RunFinding } from "../../incidents/judge/findings/evidence.ts"
+import { isAboutLoss } from "../../incidents/judge/losses/loss-properties.ts"
 import type { Accepted } from "../../report/decide.ts"
 import { describeCause } from "../../report/text.ts"
 import type { Strictness } from "../strictness.ts"

@@ -8,7 +8,7 @@
 
 import { ruleChoices } from "../../formats/spec/choices.ts"
 import { withValue } from "../../formats/spec/profiled-config.ts"
-import type { Settings } from "../../incidents/events/vocabulary.ts"
+import type { Settings } from "../../incidents/language/vocabulary.ts"
 import type { LossName } from "../../report/losses.ts"
 import { partAt } from "../../support/validate.ts"
 import { systems } from "../models.ts"

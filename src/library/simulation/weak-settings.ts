@@ -1,7 +1,7 @@
 // The run with which a suite shows what a weak setting costs.
 
-import type { KafkaConfig } from "../../incidents/plan/cluster.ts"
-import { isKafkaState } from "../../incidents/result/loss-watch.ts"
+import { isKafkaState } from "../../incidents/judge/losses/loss-watch.ts"
+import type { KafkaConfig } from "../../incidents/resolve/cluster.ts"
 import { listWeakScripts } from "../../incidents/weak-scripts.ts"
 import type { LossName } from "../../report/losses.ts"
 import { partAt } from "../../support/validate.ts"

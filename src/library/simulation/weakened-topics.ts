@@ -2,9 +2,9 @@
 // settings that its user has, so what such a run loses is beyond the guarantee.
 
 import { storedMetadata } from "../../../properties/kafka/stored-partitions.ts"
-import type { RunFinding } from "../../incidents/findings/evidence.ts"
-import type { KafkaConfig } from "../../incidents/plan/cluster.ts"
-import { isKafkaState } from "../../incidents/result/loss-watch.ts"
+import type { RunFinding } from "../../incidents/judge/findings/evidence.ts"
+import { isKafkaState } from "../../incidents/judge/losses/loss-watch.ts"
+import type { KafkaConfig } from "../../incidents/resolve/cluster.ts"
 import { findWeakSetting, type LossName } from "../../report/losses.ts"
 import { partAt } from "../../support/validate.ts"
 import { endOf, type SimulationLink } from "./links.ts"

@@ -1,7 +1,7 @@
 // How likely each event is in a generated run.
 
 import { hasChoices } from "../../engine/model.ts"
-import { nameOfWord } from "../../incidents/events/vocabulary.ts"
+import { nameOfWord } from "../../incidents/language/vocabulary.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import { partAt } from "../../support/validate.ts"

@@ -1,8 +1,8 @@
 import type { Replay } from "../../commands/replay/replay.ts"
 import type { Where } from "../../engine/index.ts"
 import { type DrawnRun, drawRun, type RunSection } from "../../formats/picture/run.ts"
-import { listLossSteps } from "../../incidents/result/loss-watch.ts"
-import { narrowStory, type TimelineFocus } from "../../incidents/result/timeline-focus.ts"
+import { listLossSteps } from "../../incidents/judge/losses/loss-watch.ts"
+import { narrowStory, type TimelineFocus } from "../../incidents/report/timeline-focus.ts"
 import type { TracePage } from "../page-data.ts"
 
 /** Draws a reader's run with the partitions of its page. `sections` has the headings of its steps. */

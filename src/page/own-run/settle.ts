@@ -3,8 +3,8 @@ import type { Model, Step } from "../../engine/index.ts"
 import { healingStepsMax } from "../../formats/trace/judge.ts"
 import { healingMax } from "../../formats/trace/timeline.ts"
 import { vocabularies } from "../../incidents/events/vocabularies.ts"
-import type { DrivenState } from "../../incidents/events/vocabulary.ts"
-import { settleSimulation, startSimulation } from "../../incidents/run/simulation.ts"
+import type { DrivenState } from "../../incidents/language/vocabulary.ts"
+import { settleSimulation, startSimulation } from "../../incidents/run/apply-event.ts"
 import type { PageModel } from "./judge.ts"
 
 /** What happens after faults and users have stopped. Of a system that never settles, only the first steps are kept. */

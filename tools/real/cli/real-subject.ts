@@ -2,7 +2,7 @@ import { propertiesByName } from "../../../src/formats/spec/system.ts"
 import { judgeTrace } from "../../../src/formats/trace/judge.ts"
 import type { Trace } from "../../../src/formats/trace/read.ts"
 import type { Incident } from "../../../src/incidents/load.ts"
-import { describeEarlyEnd, nameLosses } from "../../../src/incidents/result/ending-text.ts"
+import { describeEarlyEnd, nameLosses } from "../../../src/incidents/report/ending-text.ts"
 
 /**
  * Chooses what `--real` reproduces. For an incident that violates nothing, that is its first notice, such as an allowed

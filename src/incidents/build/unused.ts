@@ -1,0 +1,70 @@
+// Names what a file has and no event uses, so that a pass does not seem to cover it.
+
+import type { Model } from "../../engine/index.ts"
+import { listsEvents } from "../../formats/trace/read.ts"
+import { formatCount, formatList } from "../../support/text.ts"
+import { partAt } from "../../support/validate.ts"
+import { hasTransactionEvents } from "../events/kafka-transactions-state.ts"
+import { isTransactionTimeout } from "../events/kafka-transactions-timing.ts"
+import { needsOf } from "../language/vocabulary.ts"
+import type { IncidentFile, WrittenEvent } from "../read/incident-file.ts"
+import type { WrittenConfig } from "../resolve/grain.ts"
+
+/**
+ * Settling takes the place of a trace's protocol steps. A read counts as a request, although the model takes it on its
+ * own.
+ */
+export const isSettlingStep = ({ actions }: Model<object>, { step }: WrittenEvent): boolean =>
+  step !== undefined &&
+  step.action !== "Consume" &&
+  (actions.some(({ name, kind }) => name === step.action && kind === "protocol") ||
+    isTransactionTimeout(actions, step.action))
+
+export function describeUnusedSteps({ events }: IncidentFile, model: Model<object>): readonly string[] {
+  const { length } = events.filter((event) => isSettlingStep(model, event))
+  return length === 0
+    ? []
+    : [`Not used: ${formatCount(length, "protocol step")} of the file, because the cluster settles on its own.`]
+}
+
+/**
+ * `budgets` are those that the events can spend. A trace lists every setting, so only a file of events gets these
+ * notes.
+ */
+export function describeUnusedSettings(
+  file: IncidentFile,
+  { config, isChosen }: WrittenConfig,
+  budgets: readonly string[],
+): readonly string[] {
+  const { document } = file
+  if (!listsEvents(document)) return []
+  const idle = Object.entries(partAt(config, ["budgets"]) ?? {})
+    .filter(([name, amount]) => amount > 0 && isChosen(["budgets", name]) && !budgets.includes(name))
+    .map(([name]) => `budgets.${name}`)
+  return [
+    ...(partAt(document.data, ["failsCheck"]) === true
+      ? ["A test's own check failed on these events. Only assertTraces can run that check."]
+      : []),
+    ...(idle.length === 0 ? [] : [`Not used: ${formatList(idle)}, because only the file's events happen.`]),
+    ...describeIdleTransactions(file, config),
+  ]
+}
+
+/** Without an event of transactions, an application processes its inputs before the first event. */
+function describeIdleTransactions(
+  { events, laterWords = [], vocabulary }: IncidentFile,
+  config: unknown,
+): readonly string[] {
+  const words = [...events.flatMap(({ word }) => word ?? []), ...laterWords]
+  const isUsed =
+    events.some(({ step }) => step !== undefined) ||
+    words.some((word) => needsOf(vocabulary, word).settings?.(config)["transactions.interactive"])
+  if (isUsed || partAt(config, ["transactions"]) === undefined) return []
+  const unused = "No event uses transactions or committed offsets."
+  const worksAlone = partAt(config, ["transactions", "application"]) !== "none" && !hasTransactionEvents(config)
+  return [
+    worksAlone
+      ? `${unused} The application reads its inputs before the first event, unless an event such as process-input says when.`
+      : `${unused} Their settings only shape the internal topics, whose state the result names.`,
+  ]
+}

@@ -1,0 +1,62 @@
+// Extends the ending of a reduced cluster to the partitions and brokers that the model leaves out.
+
+import type { KafkaClusterState } from "../../../../properties/kafka/stored-partitions.ts"
+import { storedMetadata } from "../../../../properties/kafka/stored-partitions.ts"
+import { toRealName } from "../../../model/reduction/real-cluster.ts"
+import type { Reduction } from "../../../model/reduction/reduce.ts"
+import { isMoved } from "../../../model/reduction/reduce.ts"
+import { findStandIns, type StandIns } from "../../../model/reduction/stand-ins.ts"
+import { cached } from "../../../support/collections.ts"
+import type { Simulation } from "../../run/apply-event.ts"
+import { type Trouble, troubleLabels } from "./trouble.ts"
+
+const known = new WeakMap<object, StandIns>()
+
+/** Undefined if the model has the whole cluster. */
+export const standInsOf = ({ setup: { reduction }, past }: Simulation): StandIns | undefined =>
+  reduction && cached(known, past, () => findStandIns(reduction, past))
+
+/** Some brokers of the model, and those that they stand for, in ascending order. */
+export function listRealBrokers(simulation: Simulation, ids: readonly number[]): readonly number[] {
+  const others = standInsOf(simulation)?.brokers
+  return ids.flatMap((id) => [id, ...(others?.get(id) ?? [])]).sort((a, b) => a - b)
+}
+
+/** The troubles of the model come first. Those of the other partitions name no broker. */
+export function listRealTroubles(simulation: Simulation, troubles: readonly Trouble[]): readonly Trouble[] {
+  const [{ reduction }, standIns] = [simulation.setup, standInsOf(simulation)]
+  if (reduction === undefined || standIns === undefined) return troubles
+  const inGeneral = (trouble: Trouble, subject: string): Trouble => ({
+    ...trouble,
+    subject,
+    says: troubleLabels[trouble.kind] || trouble.says.replace(/, broker \d+,/, ""),
+  })
+  const own = troubles.map((trouble) => {
+    const partition = reduction.partitions.get(trouble.subject)
+    return partition && isMoved(reduction.real, partition) ? inGeneral(trouble, trouble.subject) : trouble
+  })
+  const others = troubles.flatMap((trouble) => {
+    const broker = /^broker (\d+)$/.exec(trouble.subject)?.[1]
+    return broker === undefined
+      ? (standIns.partitions.get(trouble.subject) ?? []).map((name) => inGeneral(trouble, name))
+      : (standIns.brokers.get(Number(broker)) ?? []).map((id) => ({ ...trouble, subject: `broker ${id}` }))
+  })
+  const named = [...own, ...others].map((one) => ({ ...one, subject: toRealName(one.subject) }))
+  return [...named, ...listUnseenPartitions(simulation, reduction)]
+}
+
+/** The controller places the partitions of a new topic at random, so no partition of the model stands for the others. */
+function listUnseenPartitions({ state }: Simulation, { real }: Reduction): readonly Trouble[] {
+  const { topics, brokers } = storedMetadata(state as KafkaClusterState)
+  if (Object.keys(brokers).length === Object.keys((state as KafkaClusterState).brokers).length) return []
+  return Object.entries(topics).flatMap(([name, { assignment }]): Trouble | [] => {
+    const { exists = true, partitions = 0 } = real.topics[name] ?? {}
+    const says = `has ${partitions} partitions, of which the model has ${assignment.length}. The others may be on brokers that are down`
+    return exists || partitions <= assignment.length
+      ? []
+      : { kind: "degraded", subject: `the new topic ${name}`, says, isUncertain: true }
+  })
+}
+
+/** The configuration of the whole cluster, to which overrides apply. */
+export const realConfigOf = ({ setup }: Simulation): unknown => setup.reduction?.real.config ?? setup.config

@@ -6,7 +6,7 @@ import { collectFixes, type KnownBug } from "../formats/spec/known-bugs.ts"
 import type { Override } from "../formats/spec/overrides.ts"
 import { doubtGuess, stateGuess } from "../formats/spec/resolve-cluster.ts"
 import { listReleaseBugs, toBugCause } from "../incidents/judge/findings/known-bugs.ts"
-import type { PlanOptions } from "../incidents/resolve/resolve.ts"
+import type { IncidentOptions } from "../incidents/resolve/resolve.ts"
 import { decide, decideOverGuesses, type Evidence, findTolerance } from "../report/decide.ts"
 import type { Finding, Report, ReportedDoubt } from "../report/report.ts"
 import { findShortestPrefix } from "../search/known-bugs/blame.ts"
@@ -24,7 +24,7 @@ import { expandPlan, type PlanStep } from "./steps/expand.ts"
 import { nameFailure } from "./steps/failures.ts"
 import { describeHarm, nameStep } from "./text.ts"
 
-export interface PlanCheckOptions extends Pick<PlanOptions, "systems" | "overrides" | "root"> {
+export interface PlanCheckOptions extends Pick<IncidentOptions, "systems" | "overrides" | "root"> {
   /** What the paths in the steps are relative to. */
   readonly folder: string
   readonly seed?: number | undefined

@@ -3,7 +3,7 @@
 import type { ClusterSource } from "../formats/spec/cluster-source.ts"
 import type { Guess } from "../formats/spec/resolve-cluster.ts"
 import { listWrittenValues } from "../formats/spec/written-values.ts"
-import { type PlanOptions, resolveIncidentCluster } from "../incidents/resolve/resolve.ts"
+import { type IncidentOptions, resolveIncidentCluster } from "../incidents/resolve/resolve.ts"
 import { partitionName } from "../model/broker/index.ts"
 import { listPartitionNames } from "../model/broker/partition-ids.ts"
 import type { TopicConfig } from "../model/broker/topics-config.ts"
@@ -36,7 +36,7 @@ export interface PlanTopic {
 
 export interface PlanCluster {
   readonly file: PlanFile
-  readonly options: PlanOptions
+  readonly options: IncidentOptions
   readonly config: SizedConfig
   /** Those at the start, in ascending order. */
   readonly brokers: readonly number[]
@@ -53,7 +53,7 @@ export interface PlanCluster {
   readonly doubts: readonly ReportedDoubt[]
 }
 
-export function resolvePlanCluster(file: PlanFile, options: PlanOptions): PlanCluster {
+export function resolvePlanCluster(file: PlanFile, options: IncidentOptions): PlanCluster {
   const read = resolveIncidentCluster(file.asIncident, options)
   const config = read.config as SizedConfig
   const { brokers, voterOf, partitions } = listRealCluster(config)

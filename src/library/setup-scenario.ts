@@ -9,7 +9,7 @@ import { findUnmetCondition } from "../formats/spec/conditions.ts"
 import { findScenario } from "../formats/spec/find-scenario.ts"
 import { withValue } from "../formats/spec/profiled-config.ts"
 import type { Scenario } from "../formats/spec/scenario.ts"
-import type { IncidentPlan } from "../incidents/resolve/resolve.ts"
+import type { IncidentPlan } from "../incidents/run/plan.ts"
 import { isRecord, omitUndefined } from "../support/collections.ts"
 import { QuorateError } from "../support/errors.ts"
 import { partAt } from "../support/validate.ts"
@@ -47,7 +47,7 @@ export function toScenario(caller: string, given: unknown): Scenario {
 }
 
 function withGeneralBudgets(caller: string, setup: SimulationSetup, search: AnyDefinition): Scenario {
-  const { ample, file } = buildCluster(caller, setup)
+  const { ample, description } = buildCluster(caller, setup)
   const general = readDocument(findScenario(generalScenarios[setup.model]).path).data as AnyDefinition
   const budgets = Object.entries(partAt(general, ["config", "budgets"]) ?? {}).filter(
     ([name]) => findUnmetCondition(ample.system, ample.config, ["budgets", name]) === undefined,
@@ -55,8 +55,8 @@ function withGeneralBudgets(caller: string, setup: SimulationSetup, search: AnyD
   // What a simulation chooses for itself: a healthy start, its bookkeeping, the level of detail, and the release's tool for reassignments.
   const written = readWrittenSetup(setup).data
   const ofTool = partAt(ample.config, ["kafka", "reassignsThroughZooKeeper"]) ? ["kafka.reassignsThroughZooKeeper"] : []
-  const paths = [...Object.keys(file.vocabulary.needs ?? {}), file.vocabulary.grain.key, ...ofTool].map((key) =>
-    key.split("."),
+  const paths = [...Object.keys(description.vocabulary.needs ?? {}), description.vocabulary.grain.key, ...ofTool].map(
+    (key) => key.split("."),
   )
   const config = paths
     .filter((path) => partAt(ample.config, path) !== undefined && partAt(written, ["config", ...path]) === undefined)

@@ -3,8 +3,9 @@
 import fc from "fast-check"
 import { systems } from "../../properties/systems.ts"
 import { parseOverride } from "../../src/formats/spec/overrides.ts"
-import { type IncidentTrace, loadIncident } from "../../src/incidents/load.ts"
+import { loadIncident } from "../../src/incidents/load.ts"
 import type { DrivenModelName } from "../../src/incidents/model-names.ts"
+import type { IncidentTrace } from "../../src/incidents/report/incident-trace.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { parseText } from "../../src/support/yaml/document.ts"
 

@@ -1,6 +1,6 @@
 // Builds the runs of each slice once. The plans that a proposal tries share them too.
 
-import { atPlace } from "../../incidents/read/incident-file.ts"
+import { atPlace } from "../../incidents/read/position.ts"
 import { cached } from "../../support/collections.ts"
 import { SliceRuns } from "../runs/slice-runs.ts"
 import type { Slice } from "../slices/slice.ts"

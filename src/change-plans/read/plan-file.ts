@@ -6,7 +6,9 @@ import type { ClusterDocument } from "../../formats/spec/cluster-source.ts"
 import { withImpliedModel } from "../../formats/spec/resolve-cluster.ts"
 import type { System } from "../../formats/spec/system.ts"
 import { changePlanSchema, type planRequirements } from "../../formats/trace/trace.ts"
-import { atPlace, type IncidentFile, invalidAt, readIncidentFile } from "../../incidents/read/incident-file.ts"
+import type { IncidentDescription } from "../../incidents/read/description.ts"
+import { readIncidentFile } from "../../incidents/read/incident-file.ts"
+import { atPlace, invalidAt } from "../../incidents/read/position.ts"
 import { indexOf, topicOf } from "../../model/broker/index.ts"
 import { cached, isRecord } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
@@ -31,7 +33,7 @@ export interface PlanFile {
   readonly faults: readonly string[]
   readonly require: readonly Requirement[]
   /** The same cluster with the plan's own events, from which it gets its topics and its level of detail. */
-  readonly asIncident: IncidentFile
+  readonly asIncident: IncidentDescription
   /** The new replicas in a JSON file that a step names. */
   readMoves(file: string): ReadonlyMap<string, readonly number[]>
 }
@@ -95,7 +97,7 @@ function toIncident(
   document: ClusterDocument,
   all: readonly { readonly text: string; readonly path: DataPath }[],
   systems: readonly System[],
-): IncidentFile {
+): IncidentDescription {
   const events = [...new Map(all.toReversed().map((one) => [one.text, one])).values()]
     .reverse()
     .filter(({ text }) => !/^\S+\s+__/.test(text))

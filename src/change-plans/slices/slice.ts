@@ -1,7 +1,7 @@
 // Restricts a plan to one partition. Partitions do not affect each other, so a partition depends only on its own brokers
 // and on the voters. Partitions whose slices are equal, apart from the numbers of their brokers, end alike.
 
-import { atPlace } from "../../incidents/read/incident-file.ts"
+import { atPlace } from "../../incidents/read/position.ts"
 import type { PlanTopic, Server } from "../cluster.ts"
 import type { ChangePlan } from "../steps/expand.ts"
 import type { Failure, Outage } from "../steps/failures.ts"

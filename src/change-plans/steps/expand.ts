@@ -1,7 +1,7 @@
 // Expands the written steps of a plan into half steps on the whole cluster.
 
 import { InvalidEvent } from "../../incidents/language/vocabulary.ts"
-import { atPlace } from "../../incidents/read/incident-file.ts"
+import { atPlace } from "../../incidents/read/position.ts"
 import { groupBy } from "../../support/collections.ts"
 import type { DataPath } from "../../support/problem.ts"
 import { type PlanCluster, type Server, serverOfVoter } from "../cluster.ts"

@@ -1,7 +1,7 @@
 // The unplanned failures that a check tries.
 
 import { InvalidEvent } from "../../incidents/language/vocabulary.ts"
-import { atPlace } from "../../incidents/read/incident-file.ts"
+import { atPlace } from "../../incidents/read/position.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import { type Server, serverOfVoter } from "../cluster.ts"
 import type { ChangePlan } from "./expand.ts"

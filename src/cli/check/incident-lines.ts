@@ -9,16 +9,11 @@ import type { CheckResult, TimingsReport } from "../../commands/check/outcome.ts
 import { listCheckedProperties } from "../../commands/check/results.ts"
 import { isNotice, type Violation } from "../../engine/index.ts"
 import type { Advice } from "../../incidents/advice/advice.ts"
-import type { RunEvent } from "../../incidents/judge/judge-incident.ts"
 import { isAboutLoss } from "../../incidents/judge/losses/loss-properties.ts"
-import {
-  describeEnding,
-  describeExemption,
-  nameEvent,
-  nameLosses,
-  nameOutage,
-} from "../../incidents/report/ending-text.ts"
+import { nameLosses } from "../../incidents/judge/losses/names.ts"
+import { describeEnding, describeExemption, nameEvent, nameOutage } from "../../incidents/report/ending-text.ts"
 import { describeTolerated, describeViolations } from "../../incidents/report/findings-text.ts"
+import type { RunEvent } from "../../incidents/run/run-events.ts"
 import type { TimingFinding, Witness } from "../../incidents/timings/search.ts"
 import { markOf } from "../../report/decide.ts"
 import { describeDoubts, formatHeadline } from "../../report/text.ts"

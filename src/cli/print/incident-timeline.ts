@@ -6,8 +6,8 @@ import { markViolation } from "../../formats/picture/run.ts"
 import { type LossStep, shownStepsMax } from "../../formats/trace/timeline.ts"
 import { formatWhere } from "../../formats/trace/where.ts"
 import type { DrivenState } from "../../incidents/language/vocabulary.ts"
-import type { IncidentTrace } from "../../incidents/load.ts"
 import { describeEnding } from "../../incidents/report/ending-text.ts"
+import type { IncidentTrace } from "../../incidents/report/incident-trace.ts"
 import {
   formatDigest,
   formatHeading,
@@ -86,7 +86,7 @@ export function drawIncidentTrace(
     ending: describeEnding(incident, isKafka(trace)),
     describePage: () => ({
       ...describeReport(),
-      subject: incident.plan.file.about ?? `The events of ${file}`,
+      subject: incident.plan.description.about ?? `The events of ${file}`,
       ...(isLong(trace) ? describeLongRun(trace, violation) : describeRun(trace, violation, incident.lossSteps)),
     }),
   }

@@ -221,7 +221,7 @@ function drawTrace(result: DescribedReplay): DrawnTrace {
     basis: [...describeOverrides(trace.overrides), ...describeBasis(result)],
   })
   if (isIncident(trace)) {
-    const about = trace.incident.plan.file.about ?? says
+    const about = trace.incident.plan.description.about ?? says
     return drawIncidentTrace(trace, violationOf(result), { ...caption, says: about }, describeReport)
   }
   const describePage = (): PageParts => ({

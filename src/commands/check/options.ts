@@ -2,7 +2,7 @@
 
 import type { Shard } from "../../engine/index.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
-import type { IncidentTrace } from "../../incidents/load.ts"
+import type { IncidentTrace } from "../../incidents/report/incident-trace.ts"
 import type { searchTimings } from "../../incidents/timings/search.ts"
 import type { runWeakScripts } from "../../incidents/weak-settings.ts"
 import { QuorateError } from "../../support/errors.ts"

@@ -2,7 +2,7 @@
 
 import type { KnownStates, Property, Report, RunTally, Step, Violation } from "../../engine/index.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
-import type { IncidentTrace } from "../../incidents/load.ts"
+import type { IncidentTrace } from "../../incidents/report/incident-trace.ts"
 import type { TimingAdvice, TimingFinding, TimingResults } from "../../incidents/timings/search.ts"
 import type { Evidence } from "../../report/decide.ts"
 import type { Report as Decided, ReportedDoubt } from "../../report/report.ts"

@@ -11,7 +11,7 @@ import { exceptionIn, selectByNames, withNotices } from "../../formats/spec/prop
 import { type Scenario, withConfig } from "../../formats/spec/scenario.ts"
 import { propertiesByName } from "../../formats/spec/system.ts"
 import { listReleaseBugs } from "../../incidents/judge/findings/known-bugs.ts"
-import type { IncidentTrace } from "../../incidents/load.ts"
+import type { IncidentTrace } from "../../incidents/report/incident-trace.ts"
 import { listIncidentValues } from "../../incidents/report/written-values.ts"
 import type { TimingFinding, TimingResults } from "../../incidents/timings/search.ts"
 import { decide, findTolerance } from "../../report/decide.ts"
@@ -73,8 +73,8 @@ function runCandidate(scenario: Scenario, context: CheckContext, settled: Incide
   const named = goal === undefined ? [...names.filter((one) => exceptionIn(one) === undefined), ...own] : [goal]
   const counts = new TimingCounts(settled)
   const situations = new SituationWatch(selectDemanded(system, selectProperties(settled.config), named))
-  const { file, options } = settled.incident.plan
-  const accepted = readAccepted(file.document, { ...settled, root: options.root })
+  const { description, options } = settled.incident.plan
+  const accepted = readAccepted(description.document, { ...settled, root: options.root })
   const rule = { faults: "given", accepted, strict: request.strict } as const
   const fails = (finding: Finding): boolean => findTolerance(finding, rule) === undefined
   const results = given.searchTimings(settled, {

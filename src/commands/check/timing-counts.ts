@@ -1,6 +1,6 @@
 import type { RunCounts } from "../../engine/random/count/run-counter.ts"
 import type { IncidentRun } from "../../incidents/judge/judge-incident.ts"
-import type { IncidentTrace } from "../../incidents/load.ts"
+import type { IncidentTrace } from "../../incidents/report/incident-trace.ts"
 import type { ReportedDoubt } from "../../report/report.ts"
 import { statesSeenMax } from "../../search/report.ts"
 import type { TimedEvent, TimingsReport } from "./outcome.ts"

@@ -1,7 +1,7 @@
 // The reasons why a replay without a violation shows too little to pass.
 
 import { type Property, SituationWatch, type Step } from "../../engine/index.ts"
-import type { Incident } from "../../incidents/load.ts"
+import type { Incident } from "../../incidents/report/incident-trace.ts"
 import { listIncidentValues } from "../../incidents/report/written-values.ts"
 import { type Doubt, doubtUnexercised, exerciseAdvice, findIdleSettings } from "../../search/doubts.ts"
 import { doubtWrittenValues } from "../../search/written-values.ts"

@@ -3,18 +3,19 @@
 // The faults are the user's own, so every harm to an acknowledged record fails, whichever property the file names.
 
 import type { Property, Step, Violation } from "../../engine/index.ts"
-import { readAccepted } from "../../formats/spec/allowed-losses.ts"
+import { type AllowedLosses, readAccepted } from "../../formats/spec/allowed-losses.ts"
 import { withoutRules } from "../../formats/spec/extension.ts"
 import { propertiesByName, type System } from "../../formats/spec/system.ts"
 import { type Judgement, judgeTrace } from "../../formats/trace/judge.ts"
 import type { Advice } from "../../incidents/advice/advice.ts"
 import type { RunFinding } from "../../incidents/judge/findings/evidence.ts"
 import { withSkippedProperties } from "../../incidents/judge/skipped-properties.ts"
-import type { IncidentTrace } from "../../incidents/load.ts"
 import { describeEarlyEnd } from "../../incidents/report/ending-text.ts"
+import type { IncidentTrace } from "../../incidents/report/incident-trace.ts"
 import { decide } from "../../report/decide.ts"
 import type { Report, ReportedDoubt } from "../../report/report.ts"
 import { type Doubt, describeDoubt, doubtClusterSource } from "../../search/doubts.ts"
+import { partAt } from "../../support/validate.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
 import { type Aftermath, findAftermath } from "./aftermath.ts"
 import { doubtIncident, doubtUnexercisedIn, isCounterexample } from "./doubts.ts"
@@ -64,7 +65,8 @@ function judgeCandidate({ document, trace: loaded }: Candidate, options: ReplayO
   const accepted = readAccepted(document, { system, config, root: options.root })
   const own = options.checksOwnProperties && !incident?.checksAll ? (system.extension?.properties ?? []) : []
   const asked = [loaded.property, ...own.filter(({ name }) => name !== loaded.property.name)]
-  const properties = incident?.checksAll ? [] : withSkippedProperties(loaded, document.data, asked)
+  const allowedLosses = partAt(document.data, ["allowedLosses"]) as AllowedLosses | undefined
+  const properties = incident?.checksAll ? [] : withSkippedProperties(loaded, allowedLosses, asked)
   const judgements = properties.map((property) => judgeTrace({ ...loaded, property }))
   // An incident that names no property has checked all of them in its run.
   const [judgement = { kind: "fixed", leftOut: [] }] = judgements

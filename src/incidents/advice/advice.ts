@@ -4,7 +4,7 @@
 import type { CatalogueBug } from "../../formats/spec/release-bugs.ts"
 import { listIncidentFindings } from "../judge/findings/of-incident.ts"
 import type { Timings } from "../judge/rerun.ts"
-import type { IncidentTrace } from "../load.ts"
+import type { IncidentTrace } from "../report/incident-trace.ts"
 import { settledTiming } from "../run/timing.ts"
 import { findKnownCauses } from "./known-cause.ts"
 import { describeOutageRemedy, findOutageRemedy } from "./outages.ts"

@@ -6,7 +6,7 @@
 import { collectFixes, type KnownBug, listKnownBugs } from "../../formats/spec/known-bugs.ts"
 import type { IncidentRun } from "../judge/judge-incident.ts"
 import { hasLoss, rerun, type Timings } from "../judge/rerun.ts"
-import type { IncidentTrace } from "../load.ts"
+import type { IncidentTrace } from "../report/incident-trace.ts"
 
 const hasStall = ({ ending }: IncidentRun): boolean =>
   ending.troubles.some(({ kind }) => kind === "stuck" || kind === "vanished")

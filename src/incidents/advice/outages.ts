@@ -10,7 +10,7 @@ import { partAt } from "../../support/validate.ts"
 import { hasLoss, rerun, type Timings } from "../judge/rerun.ts"
 import { realConfigOf } from "../judge/troubles/real-cluster.ts"
 import type { Trouble } from "../judge/troubles/trouble.ts"
-import type { IncidentTrace } from "../load.ts"
+import type { IncidentTrace } from "../report/incident-trace.ts"
 import type { KafkaConfig } from "../resolve/cluster.ts"
 import type { Preventions } from "./prevention.ts"
 

@@ -15,9 +15,9 @@ import { hasLoss, rerun, type Timings, type Variant } from "../judge/rerun.ts"
 import { realConfigOf } from "../judge/troubles/real-cluster.ts"
 import { listWorseTroubles } from "../judge/troubles/trouble.ts"
 import { nameOfWord } from "../language/vocabulary.ts"
-import type { IncidentTrace } from "../load.ts"
-import type { WrittenEvent } from "../read/incident-file.ts"
+import type { WrittenEvent } from "../read/description.ts"
 import { nameOutage } from "../report/ending-text.ts"
+import type { IncidentTrace } from "../report/incident-trace.ts"
 import type { KafkaConfig } from "../resolve/cluster.ts"
 
 export interface Prevention {
@@ -80,7 +80,7 @@ function listCandidates(
   ): readonly Candidate[] => {
     const isSetBy = (event: WrittenEvent): event is WordEvent =>
       key === "minInsyncReplicas" && isWord(event, "set-min-isr") && names.includes(`${event.args[0]}`)
-    const ofEvents = run.plan.file.events.filter(isSetBy).map(({ args }) => Number(args[1]))
+    const ofEvents = run.plan.description.events.filter(isSetBy).map(({ args }) => Number(args[1]))
     const least = Math.min(...topics.map((topic) => topic[key]), ...ofEvents)
     return [least + 1, least + 2]
       .filter((value) => value <= most)

@@ -4,7 +4,7 @@
 import { affects, type CatalogueBug, readMentionedBugs } from "../../formats/spec/release-bugs.ts"
 import { parseReleaseName } from "../../formats/spec/release-names.ts"
 import { joinTruncated } from "../../support/nearest.ts"
-import type { IncidentTrace } from "../load.ts"
+import type { IncidentTrace } from "../report/incident-trace.ts"
 
 /** Those of the latest faults come first, and those of requests last. Empty if the incident names no release. */
 export function listUnmodelledBugs({ incident, system, model }: IncidentTrace): readonly CatalogueBug[] {

@@ -1,13 +1,12 @@
-// Names what a file has and no event uses, so that a pass does not seem to cover it.
+// Notes on the settings and steps that the user has written but no event uses, so that a pass does not seem to cover them.
 
 import type { Model } from "../../engine/index.ts"
-import { listsEvents } from "../../formats/trace/read.ts"
 import { formatCount, formatList } from "../../support/text.ts"
 import { partAt } from "../../support/validate.ts"
 import { hasTransactionEvents } from "../events/kafka-transactions-state.ts"
 import { isTransactionTimeout } from "../events/kafka-transactions-timing.ts"
 import { needsOf } from "../language/vocabulary.ts"
-import type { IncidentFile, WrittenEvent } from "../read/incident-file.ts"
+import type { IncidentDescription, WrittenEvent } from "../read/description.ts"
 import type { WrittenConfig } from "../resolve/grain.ts"
 
 /**
@@ -20,7 +19,7 @@ export const isSettlingStep = ({ actions }: Model<object>, { step }: WrittenEven
   (actions.some(({ name, kind }) => name === step.action && kind === "protocol") ||
     isTransactionTimeout(actions, step.action))
 
-export function describeUnusedSteps({ events }: IncidentFile, model: Model<object>): readonly string[] {
+export function describeUnusedSteps({ events }: IncidentDescription, model: Model<object>): readonly string[] {
   const { length } = events.filter((event) => isSettlingStep(model, event))
   return length === 0
     ? []
@@ -32,27 +31,26 @@ export function describeUnusedSteps({ events }: IncidentFile, model: Model<objec
  * notes.
  */
 export function describeUnusedSettings(
-  file: IncidentFile,
+  description: IncidentDescription,
   { config, isChosen }: WrittenConfig,
   budgets: readonly string[],
 ): readonly string[] {
-  const { document } = file
-  if (!listsEvents(document)) return []
+  if (description.isFromTrace) return []
   const idle = Object.entries(partAt(config, ["budgets"]) ?? {})
     .filter(([name, amount]) => amount > 0 && isChosen(["budgets", name]) && !budgets.includes(name))
     .map(([name]) => `budgets.${name}`)
   return [
-    ...(partAt(document.data, ["failsCheck"]) === true
+    ...(description.failsCheck
       ? ["A test's own check failed on these events. Only assertTraces can run that check."]
       : []),
     ...(idle.length === 0 ? [] : [`Not used: ${formatList(idle)}, because only the file's events happen.`]),
-    ...describeIdleTransactions(file, config),
+    ...describeIdleTransactions(description, config),
   ]
 }
 
 /** Without an event of transactions, an application processes its inputs before the first event. */
 function describeIdleTransactions(
-  { events, laterWords = [], vocabulary }: IncidentFile,
+  { events, laterWords = [], vocabulary }: IncidentDescription,
   config: unknown,
 ): readonly string[] {
   const words = [...events.flatMap(({ word }) => word ?? []), ...laterWords]

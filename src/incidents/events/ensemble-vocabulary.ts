@@ -7,6 +7,7 @@ import { ensembleFaultWords } from "./ensemble-faults.ts"
 import { ensembleEventNeeds } from "./needs.ts"
 import { networkWords } from "./network.ts"
 import { rackWords } from "./racks.ts"
+import { explainImpossible } from "./reasons.ts"
 import { timingWords } from "./timing.ts"
 
 export const ensembleGrain = { key: "zookeeper.grain", levels: ["atomic", "zab", "server"] } as const
@@ -29,5 +30,6 @@ export const ensembleVocabulary: Vocabulary<ZooKeeperState> = {
     if (action.startsWith("Client")) sendRequest(draft, action, choice as WantedChoice)
     else draft.step(action, choice as WantedChoice)
   },
+  explainImpossible,
   focus: () => ({}),
 }

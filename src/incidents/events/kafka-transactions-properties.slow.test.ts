@@ -4,7 +4,8 @@ import { recommended } from "../../../test/helpers/incidents.ts"
 import { applyStep, initialState } from "../../engine/index.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { createDocument } from "../../support/yaml/document.ts"
-import { type IncidentTrace, loadIncident } from "../load.ts"
+import { loadIncident } from "../load.ts"
+import type { IncidentTrace } from "../report/incident-trace.ts"
 
 type Events = readonly (string | object)[]
 

@@ -19,6 +19,7 @@ import { kraftFaultWords } from "./kraft-faults.ts"
 import { kraftEventNeeds, zooKeeperModeEventNeeds } from "./needs.ts"
 import { networkWords } from "./network.ts"
 import { rackWords } from "./racks.ts"
+import { explainImpossible } from "./reasons.ts"
 import { timingWords } from "./timing.ts"
 import { zooKeeperModeFaultWords } from "./zk-mode-faults.ts"
 
@@ -96,6 +97,7 @@ const createVocabulary = (
   needs: { start: "created", "kafka.remembersAcks1": true },
   grain,
   applyStep,
+  explainImpossible,
   focus(state, config) {
     if (hasTransactionEvents(config)) return { producer: 1 }
     const [only, other] = storedPartitions(state).filter(({ partition }) => !partition.startsWith("__"))

@@ -1,6 +1,6 @@
 // What each event needs of the model. `actions.test.ts` checks that every event has an entry.
 //
-// `included` says when the model of a simulation, which gets its events one by one, supports an event: `always`, from
+// `included` says when the model of a simulation, which can get more events at any time, supports an event: `always`, from
 // its first use (`onceUsed`), or rebuilt for each use because its arguments change the cluster's size (`byArguments`).
 // `grain` is the coarsest level of detail that has the event, and `settings` are other values that it needs. `fits`
 // says whether a cluster already has what the event is about, so that a full search may generate it.
@@ -80,7 +80,7 @@ const ofTransactions: NeedsByEvent = {
   ),
 }
 
-/** `plan/topics.ts` and `plan/cluster.ts` add the partitions and the brokers that events name. */
+/** `resolve/topics.ts` and `resolve/cluster.ts` add the partitions and the brokers that events name. */
 const ofKafka: NeedsByEvent = {
   ...ofNetwork,
   ...ofTransactions,

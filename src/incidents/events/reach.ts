@@ -7,8 +7,7 @@ import type { ClusterEvent } from "../../model/reduction/cluster-event.ts"
 import type { RealCluster } from "../../model/reduction/real-cluster.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import { matchPlaceholders } from "../language/event-text.ts"
-import { ImpossibleEvent, InvalidEvent, nameOfWord } from "../language/vocabulary.ts"
-import type { PlannedEvent } from "../run/apply-event.ts"
+import { ImpossibleEvent, InvalidEvent, nameOfWord, type PlannedEvent } from "../language/vocabulary.ts"
 import { type KafkaDraft, resolveBroker, resolveController } from "./kafka-arguments.ts"
 
 /** These change nothing but the broker or rack that they name. */

@@ -4,7 +4,7 @@
 import { storedPartitions } from "../../../properties/kafka/stored-partitions.ts"
 import { applyEffect } from "../../engine/index.ts"
 import { replicaName } from "../../model/broker/index.ts"
-import { isKafkaState } from "./losses/loss-watch.ts"
+import { isKafkaState } from "../events/states.ts"
 
 /** A shorter backlog is read in full. */
 const backlogMin = 8

@@ -3,10 +3,10 @@
 import type { Property } from "../../engine/index.ts"
 import type { Override } from "../../formats/spec/overrides.ts"
 import { type ErrorCode, QuorateError } from "../../support/errors.ts"
-import type { WrittenEvent } from "../read/incident-file.ts"
-import { type IncidentPlan, planIncident } from "../resolve/resolve.ts"
+import type { WrittenEvent } from "../read/description.ts"
+import { type IncidentPlan, planIncident } from "../run/plan.ts"
 import type { Timing } from "../run/timing.ts"
-import { type IncidentRun, runIncident } from "./judge-incident.ts"
+import { type IncidentRun, judgeIncident } from "./judge-incident.ts"
 
 /** What differs from the incident as it was written. */
 export interface Variant {
@@ -26,17 +26,17 @@ export type Timings = readonly [Timing, ...Timing[]]
 
 /** The run of a variant. Undefined if the variant does not fit the cluster, or never settles. */
 export function rerun(
-  { file, options }: IncidentPlan,
+  { description, options }: IncidentPlan,
   variant: Variant,
   timing: Timing,
 ): (IncidentRun & { readonly plan: IncidentPlan }) | undefined {
   const { overrides = [], properties = [], editEvent = (event) => event } = variant
   try {
     const plan = planIncident(
-      { ...file, events: file.events.map(editEvent) },
+      { ...description, events: description.events.map(editEvent) },
       { ...options, overrides: [...options.overrides, ...overrides] },
     )
-    const run = runIncident(plan, { properties, skipsImpossible: true, timing })
+    const run = judgeIncident(plan, { properties, skipsImpossible: true, timing })
     return run.isCutShort ? undefined : { ...run, plan }
   } catch (error) {
     if (error instanceof QuorateError && refusals.includes(error.code)) return undefined

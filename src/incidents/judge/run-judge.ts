@@ -14,7 +14,7 @@ import {
 import { createViolation } from "../../engine/violation.ts"
 import { healingStepsMax } from "../../formats/trace/judge.ts"
 import { estimateSettlingSteps } from "../language/event-draft.ts"
-import type { Simulation, SimulationSetup } from "../run/apply-event.ts"
+import type { Simulation, SimulationSetup } from "../language/simulation.ts"
 import { skipBacklog } from "./backlog.ts"
 import { type Exemption, voterDiskExemptions, withExemptions } from "./exemptions.ts"
 import { aboutLosses } from "./losses/loss-properties.ts"

@@ -1,7 +1,6 @@
 import type { Property } from "../../engine/index.ts"
 import { type AllowedLosses, withAllowedLosses } from "../../formats/spec/allowed-losses.ts"
 import type { Trace } from "../../formats/trace/read.ts"
-import { partAt } from "../../support/validate.ts"
 
 /**
  * Applies the property names under `allowedLosses` of a file, which skip those properties after a fault. What `affected`
@@ -9,10 +8,10 @@ import { partAt } from "../../support/validate.ts"
  */
 export function withSkippedProperties(
   { system, model }: Pick<Trace, "system" | "model">,
-  data: unknown,
+  allowedLosses: AllowedLosses | undefined,
   properties: readonly Property<object>[],
 ): readonly Property<object>[] {
-  const entries = Object.entries((partAt(data, ["allowedLosses"]) ?? {}) as AllowedLosses)
+  const entries = Object.entries(allowedLosses ?? {})
   const named = entries.map(([key, names]) => [key, names.filter((name) => name !== "affected")])
   return entries.length === 0 ? properties : withAllowedLosses(system, model, properties, Object.fromEntries(named))
 }

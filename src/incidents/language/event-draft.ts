@@ -9,40 +9,17 @@ import { hasValues } from "../../driver/apply.ts"
 import { stepIdentity } from "../../engine/healing.ts"
 import { type Action, budgetLeft, type Chance, type EnabledStep, type Step } from "../../engine/index.ts"
 import { newChance, newSeededRandom } from "../../engine/random/generate/chance.ts"
-import { drawHold, type Hold, isHeldBy } from "../../engine/random/generate/delays.ts"
+import { drawHold, isHeldBy } from "../../engine/random/generate/delays.ts"
 import { explainRefusal } from "../../engine/refusal.ts"
 import { findStep, isEnabled, listSteps } from "../../engine/walk.ts"
 import { type ProcessName, splitLink } from "../../model/network/state.ts"
-import { explainImpossible } from "../events/reasons.ts"
 import { type EndlessElection, findEndlessElection, lacksMajority } from "../protocol/elections.ts"
+import type { Pace } from "../protocol/pace.ts"
 import { deliverMessages, type ProtocolScope, settle, takeRandomSteps } from "../protocol/settle.ts"
 import { StepLog } from "../protocol/step-log.ts"
-import type { Simulation, SimulationSetup } from "../run/apply-event.ts"
-import type { Pace } from "../run/timing.ts"
 import type { NamedSteps } from "./named-steps.ts"
+import type { ClusterMemory, OpenRequest, Simulation, SimulationSetup } from "./simulation.ts"
 import { type DrivenState, ImpossibleEvent, NeedlessEvent, type Vocabulary, type WantedChoice } from "./vocabulary.ts"
-
-/** An administrator's request that the cluster has accepted. It can still vanish with the controller. */
-export interface OpenRequest<S> {
-  /** What it changes. A later request about the same subject replaces it. */
-  readonly subject: string
-  /** Its name in a result: `the reassignment of orders-0`. */
-  readonly name: string
-  readonly isCarriedOut: (state: S) => boolean
-  /** Why it is not carried out in a settled cluster. */
-  readonly explain: (state: S) => string
-}
-
-/** What earlier events have left behind, and the model does not record. */
-export interface ClusterMemory<S> {
-  /** The steps that events hold back, such as the fetches of a slow follower. */
-  readonly holds: readonly Hold[]
-  /** The steps that a timing holds back, each for so many more pauses. */
-  readonly delays: readonly (Hold & { readonly pauses: number })[]
-  /** The steps that races hold back, until an event delivers them. */
-  readonly delayed: readonly NamedSteps[]
-  readonly requests: readonly OpenRequest<S>[]
-}
 
 /** Which steps a request of an event needs. */
 interface RequestScope<S> {
@@ -158,7 +135,8 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
 
   whyNot(action: string, wanted: WantedChoice): string {
     const [whole] = this.#match(action, wanted)
-    const reason = this.whyNoBudget(action) ?? (whole && explainImpossible(this.state, { action, choice: wanted }))
+    const reason =
+      this.whyNoBudget(action) ?? (whole && this.vocabulary.explainImpossible(this.state, { action, choice: wanted }))
     return reason ?? explainRefusal(this.model, this.state, whole ?? { action, choice: wanted }, 0).why
   }
 

@@ -49,8 +49,8 @@ export interface EventNeeds {
    */
   fits?(config: unknown): boolean
   /**
-   * When the model of a simulation supports this event. A simulation gets its events one by one, and rebuilds its model
-   * for an event that the model lacks.
+   * When the model of a simulation supports this event. A simulation can get more events at any time, and then rebuilds
+   * its model for an event that the model lacks.
    * - `always`: from the start, because the event costs nothing while it is not used.
    * - `onceUsed`: from its first use, because it makes each step slower, or gives some properties an exemption.
    * - `byArguments`: each use rebuilds the model, because its arguments change the size of the cluster.
@@ -86,6 +86,8 @@ export interface Vocabulary<S extends DrivenState> {
   readonly grain: { readonly key: string; readonly levels: readonly string[] }
   /** Applies an event that is written as a step of the model. */
   applyStep(draft: EventDraft<S>, step: Step): void
+  /** Says in the system's own terms why a step is not possible, if the reason is a usual one. */
+  explainImpossible(state: S, step: Step): string | undefined
   /** What a timeline without a violation is about. */
   focus(state: S, config: unknown): Where
 }
@@ -109,11 +111,24 @@ export type Race =
   | { readonly kind: "delaying"; readonly steps: StepPattern }
   | { readonly kind: "shuffled"; readonly seed: number }
 
-/** An event of a file, ready to run. It has `step` if it is written as a step of the model, and otherwise `word`. */
+/** An event whose text has been read. It has `step` if it is written as a step of the model, and otherwise `word`. */
 export type ParsedEvent = { readonly text: string; readonly race?: Race | undefined } & (
   | { readonly word: EventWord<DrivenState>; readonly args: readonly string[]; readonly step?: undefined }
   | { readonly step: Step; readonly word?: undefined }
 )
+
+/** Whether an event is part of a list, within which the cluster does not settle. */
+interface ListPosition {
+  readonly isInList: boolean
+  /** Whether the next event is of the same list. */
+  readonly isJoined: boolean
+}
+
+export type PlannedEvent = ParsedEvent & ListPosition
+
+/** Joins events into one list. An event that stands alone is in no list. */
+export const joinEvents = <Event extends ParsedEvent>(events: readonly Event[]): readonly (Event & ListPosition)[] =>
+  events.map((event, at) => ({ ...event, isInList: events.length > 1, isJoined: at < events.length - 1 }))
 
 export const nameOfWord = ({ usage }: { readonly usage: string }): string => usage.split(" ", 1)[0] as string
 

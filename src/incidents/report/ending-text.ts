@@ -4,23 +4,14 @@ import type { KafkaClusterState } from "../../../properties/kafka/stored-partiti
 import { joinSubjects } from "../../formats/trace/sentence.ts"
 import { groupBy } from "../../support/collections.ts"
 import { joinTruncated } from "../../support/nearest.ts"
-import { formatCount, formatList } from "../../support/text.ts"
+import { formatCount } from "../../support/text.ts"
 import type { Exemption } from "../judge/exemptions.ts"
-import type { IncidentRun, RunEvent } from "../judge/judge-incident.ts"
+import type { IncidentRun } from "../judge/judge-incident.ts"
 import { reportsLoss } from "../judge/losses/loss-properties.ts"
-import type { RunLosses } from "../judge/losses/loss-watch.ts"
 import type { Loss } from "../judge/losses/losses.ts"
-import type { LostEntry } from "../judge/losses/lost-entries.ts"
-import type { Trouble } from "../judge/troubles/trouble.ts"
-import { troubleLabels } from "../judge/troubles/trouble.ts"
-
-/** So many troubles, losses or names are spelt out. `--json` has all. */
-const shownMax = 6
-
-const listSome = (names: readonly string[]): string =>
-  names.length > shownMax ? joinTruncated(names, shownMax) : formatList(names)
-
-const isOrAre = ({ length }: readonly unknown[]): string => (length === 1 ? "is" : "are")
+import { isOrAre, listSome, nameEntries, shownMax } from "../judge/losses/names.ts"
+import { type Trouble, troubleLabels } from "../judge/troubles/trouble.ts"
+import type { RunEvent } from "../run/run-events.ts"
 
 /** The timeline of a liveness violation goes on after the last event, so its end is another state. */
 const chooseLead = ({ violations }: IncidentRun): string =>
@@ -186,18 +177,6 @@ function describeLack({ partition, leader, isUnserved, isOffline, isRemoved }: L
     return isOffline ? "A disk still has it, but only an unclean election can bring it back" : "No disk has it"
   const server = `${partition === null ? "server" : "broker"} ${leader}`
   return isOffline ? `The last leader, ${server}, lacked it` : `The leader, ${server}, lacks it`
-}
-
-/** Each kind once for each partition: `an offset of the group in __consumer_offsets-0`. */
-export const nameEntries = (entries: readonly LostEntry[]): string =>
-  formatList([...new Set(entries.map(({ entry, partition }) => `${entry} in ${partition}`))])
-
-/** What is lost, for a headline: `r1 and r2 are lost`. Undefined if nothing is. */
-export function nameLosses({ lost, lostTopics }: Pick<RunLosses, "lost" | "lostTopics">): string | undefined {
-  const records = lost.filter(({ partition }) => partition !== null)
-  const named = [...lostTopics.map((topic) => `the topic ${topic}`), ...records.map(({ record }) => record)]
-  const names = named.length > 0 ? named : lost.map(({ record }) => record)
-  return names.length === 0 ? undefined : `${listSome(names)} ${isOrAre(names)} lost`
 }
 
 /** The worst trouble, for a headline: `orders-0 is offline`. Undefined if clients and administrators notice none. */

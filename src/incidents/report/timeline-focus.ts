@@ -11,9 +11,9 @@ import { joinTruncated } from "../../support/nearest.ts"
 import { formatCount, formatList } from "../../support/text.ts"
 import { partAt } from "../../support/validate.ts"
 import { hasTransactionEvents } from "../events/kafka-transactions-state.ts"
-import { isKafkaState } from "../judge/losses/loss-watch.ts"
+import { isKafkaState } from "../events/states.ts"
 import { selectNamedPartitions } from "../judge/troubles/listed-replicas.ts"
-import type { IncidentTrace } from "../load.ts"
+import type { IncidentTrace } from "./incident-trace.ts"
 
 /** The columns of so many partitions still fit, so all of them are shown. */
 const smallClusterPartitionsMax = 3

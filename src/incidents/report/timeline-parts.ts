@@ -3,9 +3,9 @@
 import type { Violation } from "../../engine/index.ts"
 import type { EventHeading, TraceParts } from "../../formats/trace/timeline.ts"
 import type { TimelineStyle } from "../../formats/trace/timeline-table.ts"
-import type { RunEvent } from "../judge/judge-incident.ts"
 import { describeRace, splitRace } from "../language/race-text.ts"
-import type { IncidentTrace } from "../load.ts"
+import type { RunEvent } from "../run/run-events.ts"
+import type { IncidentTrace } from "./incident-trace.ts"
 import type { TimelineFocus } from "./timeline-focus.ts"
 
 type TimelineParts = TraceParts & Pick<TimelineStyle, "isBroken" | "unsettledAfter" | "stepOfLoss"> & TimelineFocus

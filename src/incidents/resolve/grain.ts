@@ -10,7 +10,7 @@ import type { DataPath } from "../../support/problem.ts"
 import { keysAt, shapeOf, shapesAt } from "../../support/shape.ts"
 import { partAt } from "../../support/validate.ts"
 import { needsOf, type Settings } from "../language/vocabulary.ts"
-import type { IncidentFile } from "../read/incident-file.ts"
+import type { IncidentDescription } from "../read/description.ts"
 
 /** What is known of a configuration before the events have added to it. */
 export interface WrittenConfig {
@@ -21,13 +21,13 @@ export interface WrittenConfig {
 export const hasKey = ({ config }: System, path: DataPath): boolean => shapesAt(shapeOf(config), path).length > 0
 
 /**
- * The coarsest level of detail in which all events can happen and the file's settings have an effect, unless the file
+ * The coarsest level of detail in which all events can happen and the user's settings have an effect, unless the user
  * names one. Each level scores a point for each event written as a step whose action it has, and for each setting that
  * has an effect in it. The coarsest level with the best score wins. `actions` are those of that level, if an event is
  * written as a step.
  */
 export function chooseGrain(
-  { system, events, vocabulary, asTrace, laterWords = [] }: IncidentFile,
+  { system, events, vocabulary, cluster, laterWords = [] }: IncidentDescription,
   { config, isChosen }: WrittenConfig,
 ): { readonly grain: Settings; readonly actions: readonly Action<object>[] } {
   const { key, levels } = vocabulary.grain
@@ -39,7 +39,7 @@ export function chooseGrain(
   const steps = events.flatMap(({ step }) => step?.action ?? [])
   const shape = shapeOf(system.config)
   // A file with a baseline lists the values of a run that has happened, and not those that a user wants to try.
-  const settings = (partAt(asTrace.data, ["baseline"]) === undefined ? keysAt(shape, path.slice(0, -1)) : [])
+  const settings = (cluster.baseline === undefined ? keysAt(shape, path.slice(0, -1)) : [])
     .map((name) => [...path.slice(0, -1), name])
     .filter((one) => isChosen(one) && partAt(config, one) !== shapesAt(shape, one)[0]?.default)
   // A cold start has the same actions, and saves the steps that settle the model.

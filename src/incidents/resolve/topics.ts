@@ -10,7 +10,8 @@ import type { DataPath } from "../../support/problem.ts"
 import { formatList } from "../../support/text.ts"
 import { isTopicPlaceholder, matchPlaceholders } from "../language/event-text.ts"
 import { InvalidEvent, nameOfWord, type WantedChoice } from "../language/vocabulary.ts"
-import { atPlace, type IncidentFile, invalidAt, type WrittenEvent } from "../read/incident-file.ts"
+import type { IncidentDescription, WrittenEvent } from "../read/description.ts"
+import { atPlace, invalidAt } from "../read/position.ts"
 
 /** A topic or a partition as an event names it. Without a name, the event is about the default partition. */
 interface Mention {
@@ -56,7 +57,7 @@ function listMentions(events: readonly WrittenEvent[], declared: readonly string
  * The names that can only be topics. They decide how the others are read: after `create-topic logs-2`, `logs-2` is no
  * partition.
  */
-const listWholeNames = ({ events, leader }: IncidentFile): readonly string[] => [
+const listWholeNames = ({ events, leader }: IncidentDescription): readonly string[] => [
   ...events.flatMap((event) =>
     event.step === undefined && event.word.usage.split(" ")[1] === "TOPIC" ? (event.args[0] ?? []) : [],
   ),
@@ -64,17 +65,21 @@ const listWholeNames = ({ events, leader }: IncidentFile): readonly string[] => 
 ]
 
 /** The topics of a file without `kafka.topics`. */
-export function listNamedTopics(file: IncidentFile): readonly string[] {
-  const whole = listWholeNames(file)
-  const mentions = listMentions(file.events, whole)
-  for (const mention of mentions) atPlace(file.document, mention.event.path, () => checkName(mention))
+export function listNamedTopics(description: IncidentDescription): readonly string[] {
+  const whole = listWholeNames(description)
+  const mentions = listMentions(description.events, whole)
+  for (const mention of mentions) atPlace(description.document, mention.event.path, () => checkName(mention))
   const named = [...new Set([...mentions.flatMap(({ topic }) => topic ?? []), ...whole])]
-  checkDefault(file, mentions, named.toSorted()[0])
+  checkDefault(description, mentions, named.toSorted()[0])
   return named.length === 0 ? [defaultTopic] : named
 }
 
 /** An event without a topic cannot mean one that a later event creates. */
-function checkDefault({ document }: IncidentFile, mentions: readonly Mention[], topic: string | undefined): void {
+function checkDefault(
+  { document }: IncidentDescription,
+  mentions: readonly Mention[],
+  topic: string | undefined,
+): void {
   const first = mentions.find((one) => one.topic === topic)
   const early = mentions.find((one) => one.topic === undefined)
   if (first === undefined || early === undefined || early.event.number > first.event.number) return
@@ -103,7 +108,7 @@ interface TopicFacts {
 
 /** What the events need of their topics, and notes on what a reader may not expect. */
 export function planTopics(
-  { events }: IncidentFile,
+  { events }: IncidentDescription,
   { topics, areInferred, isChosen }: TopicFacts,
 ): { readonly needs: readonly Override[]; readonly notes: readonly string[] } {
   const names = Object.keys(topics)

@@ -6,65 +6,23 @@
 // 3. A race only changes the order of protocol steps, or postpones some. It adds no step that the model does not have.
 // 4. Nothing settles within a list. Protocol steps run there only until the event has ended (`events/endings.ts`).
 
-import { type EnabledStep, initialState, type Model } from "../../engine/index.ts"
-import type { ClusterEvent } from "../../model/reduction/cluster-event.ts"
-import type { Reduction } from "../../model/reduction/reduce.ts"
+import { type EnabledStep, initialState } from "../../engine/index.ts"
 import type { KafkaDraft } from "../events/kafka-arguments.ts"
 import { checkRealNames, describeReach } from "../events/reach.ts"
-import { type ClusterMemory, EventDraft } from "../language/event-draft.ts"
+import { EventDraft } from "../language/event-draft.ts"
 import { findNamedSteps, type NamedSteps } from "../language/named-steps.ts"
 import { formatSteps } from "../language/race-text.ts"
+import type { Simulation, SimulationSetup } from "../language/simulation.ts"
 import {
   type DrivenState,
   FailedRequest,
   ImpossibleEvent,
   NeedlessEvent,
-  type ParsedEvent,
+  type PlannedEvent,
   type Settings,
   UnmetNeed,
-  type Vocabulary,
 } from "../language/vocabulary.ts"
-import type { Pace } from "./timing.ts"
-
-/** What no event changes. */
-export interface SimulationSetup<S extends DrivenState = DrivenState> {
-  /** Its budgets are so large that no list of events uses them up. */
-  readonly model: Model<S>
-  readonly config: unknown
-  readonly vocabulary: Vocabulary<S>
-  /** By budget: why the release cannot do what spends it. */
-  readonly unsupported: Readonly<Record<string, string>>
-  /** Set if the model stands for a larger cluster in the events that it was built for. */
-  readonly reduction?: Reduction | undefined
-}
-
-/**
- * A cluster between two events: the state of the model, and what earlier events have left behind, such as steps that
- * are held back. It is immutable, so a caller can apply different events to the same value. The invariants at the top
- * of this file say how `applyEvent` makes the next one.
- */
-export interface Simulation<S extends DrivenState = DrivenState> extends ClusterMemory<S> {
-  readonly setup: SimulationSetup<S>
-  readonly state: S
-  /** The number of events so far. */
-  readonly count: number
-  /** With a reduction: the events so far, without the impossible ones. */
-  readonly past: readonly ClusterEvent[]
-  /** Whether a timing has let the next event come before the cluster has settled. */
-  readonly isEarly: boolean
-  /** Whether a race with `until` has done so. */
-  readonly isInterrupted: boolean
-}
-
-/** Whether no timing and no race keeps the cluster from settling. */
-export const isAtRest = ({ isEarly, isInterrupted, delayed }: Simulation): boolean =>
-  !isEarly && !isInterrupted && delayed.length === 0
-
-export type PlannedEvent = ParsedEvent & {
-  readonly isInList: boolean
-  /** Whether the next event is of the same list. */
-  readonly isJoined: boolean
-}
+import type { Pace } from "../protocol/pace.ts"
 
 /** What came of an event. `needless` and `failed` events belong to an incident, but an `impossible` one ends it. */
 export type EventEffect = "happened" | "needless" | "failed" | "impossible"

@@ -4,7 +4,7 @@ import { isKraft, type KafkaClusterState, storedMetadata } from "../../../proper
 import { sameData } from "../../engine/data.ts"
 import { leaderServer } from "../../model/zookeeper/index.ts"
 import { formatCount } from "../../support/text.ts"
-import { isKafkaState, isZooKeeperState } from "../judge/losses/loss-watch.ts"
+import { isKafkaState, isZooKeeperState } from "../events/states.ts"
 
 /** For an incident with too many steps to show. Empty if nothing has changed. */
 export function summariseEvent(before: object, after: object): string {

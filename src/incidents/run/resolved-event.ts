@@ -6,11 +6,11 @@ import { resolveServer } from "../events/ensemble-arguments.ts"
 import { type KafkaDraft, resolveBroker, resolveController, resolvePartition } from "../events/kafka-arguments.ts"
 import { parseAcks } from "../events/kafka-clients.ts"
 import { resolveRack } from "../events/racks.ts"
-import { isKafkaState } from "../judge/losses/loss-watch.ts"
+import { isKafkaState } from "../events/states.ts"
 import { EventDraft } from "../language/event-draft.ts"
 import { matchPlaceholders } from "../language/event-text.ts"
+import type { Simulation } from "../language/simulation.ts"
 import { ImpossibleEvent, InvalidEvent, nameOfWord, type ParsedEvent, type Race } from "../language/vocabulary.ts"
-import type { Simulation } from "./apply-event.ts"
 
 /**
  * An event with its arguments. It has only the fields that its usage has, and none for a role that nobody has, such as

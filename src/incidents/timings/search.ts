@@ -18,10 +18,12 @@ import type { RunFinding } from "../judge/findings/evidence.ts"
 import { nameCause, rankFinding } from "../judge/findings/find.ts"
 import { listReleaseBugs } from "../judge/findings/known-bugs.ts"
 import { listIncidentFindings, newIncidentBlamer } from "../judge/findings/of-incident.ts"
-import { type IncidentRun, runIncident } from "../judge/judge-incident.ts"
-import { type IncidentTrace, toTrace } from "../load.ts"
-import { type IncidentPlan, planIncident } from "../resolve/resolve.ts"
-import { drawTiming, settledTiming, shrinkTiming, type Timing } from "../run/timing.ts"
+import { type IncidentRun, judgeIncident } from "../judge/judge-incident.ts"
+import { type IncidentTrace, toTrace } from "../report/incident-trace.ts"
+import { type IncidentPlan, planIncident } from "../run/plan.ts"
+import { settledTiming, type Timing } from "../run/timing.ts"
+import { drawTiming } from "./draw-timing.ts"
+import { shrinkTiming } from "./shrink-timing.ts"
 import { type Harm, listHarms } from "./worse.ts"
 
 export interface TimingOptions {
@@ -109,7 +111,7 @@ export function searchTimings(settledTrace: IncidentTrace, options: TimingOption
     only?: string,
     stops: (done: number) => boolean = shouldStop,
   ): IncidentRun =>
-    runIncident(plan, {
+    judgeIncident(plan, {
       properties: properties.filter((one) => only === undefined || one.name === only || isNotice(one)),
       named,
       skipsImpossible: true,
@@ -162,9 +164,9 @@ export function searchTimings(settledTrace: IncidentTrace, options: TimingOption
     const bugs = listReleaseBugs(cluster.plan.ample).filter(({ id }) => id === nameCause(blamed.cause))
     const fixes = [...new Set([...fixed.fixes, ...collectFixes(bugs).map(({ text }) => text)])]
     if (fixes.length === fixed.fixes.length) return
-    const { file, options: given } = real.plan
+    const { description, options: given } = real.plan
     fixed = prepare(
-      planIncident(file, { ...given, overrides: [...given.overrides, ...fixes.map(parseOverride)] }),
+      planIncident(description, { ...given, overrides: [...given.overrides, ...fixes.map(parseOverride)] }),
       fixes,
     )
   }

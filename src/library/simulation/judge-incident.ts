@@ -4,13 +4,12 @@ import type { Candidates } from "../../commands/replay/guesses.ts"
 import { judgeReplay, type Replay, type ReplayOptions } from "../../commands/replay/replay.ts"
 import { describeReplay } from "../../commands/replay/sentences.ts"
 import type { Violation } from "../../engine/index.ts"
-import type { IncidentTrace } from "../../incidents/load.ts"
+import type { IncidentTrace } from "../../incidents/report/incident-trace.ts"
 import type { Rules } from "../../model/rules.ts"
 import { markOf } from "../../report/decide.ts"
 import type { Report } from "../../report/report.ts"
 import { formatHeadline } from "../../report/text.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { partAt } from "../../support/validate.ts"
 import type { AssertRunsOptions } from "./assert-runs.ts"
 import { passes } from "./own-check.ts"
 import type { SimulationSetup } from "./setup.ts"
@@ -56,7 +55,7 @@ export function judgeIncidentFile(
       `the incident no longer runs: event ${impossible.number}, ${impossible.event}: ${impossible.impossible}`,
     )
   if (isCutShort) return notRun("the incident no longer runs: the cluster does not settle")
-  if (options.check === undefined && partAt(trace.incident.plan.file.document.data, ["failsCheck"]) === true)
+  if (options.check === undefined && trace.incident.plan.description.failsCheck)
     return notRun("it was saved because your own check failed. Pass that check to assertTraces")
   const replay = judgeReplay(candidates, { ...how, acceptsSkipped: impossible !== undefined })
   const { verdict, violations } = replay.report

@@ -2,7 +2,8 @@
 
 import type { Property, Step, Violation } from "../../engine/index.ts"
 import { RunJudge } from "../../incidents/judge/run-judge.ts"
-import { type AppliedEvent, isAtRest, settleSimulation } from "../../incidents/run/apply-event.ts"
+import { isAtRest } from "../../incidents/language/simulation.ts"
+import { type AppliedEvent, settleSimulation } from "../../incidents/run/apply-event.ts"
 import { cached } from "../../support/collections.ts"
 import { guaranteesOf } from "./guarantees.ts"
 import { listLinks, type SimulationLink } from "./links.ts"

@@ -11,8 +11,8 @@ import { replacedRules } from "../../formats/spec/extension.ts"
 import type { KnownBug } from "../../formats/spec/known-bugs.ts"
 import type { RunFinding } from "../../incidents/judge/findings/evidence.ts"
 import { confirmBug, newBugBlamer } from "../../incidents/judge/findings/known-bugs.ts"
-import { type DrivenState, InvalidEvent } from "../../incidents/language/vocabulary.ts"
-import { type AppliedEvent, applyEvent, type PlannedEvent, startSimulation } from "../../incidents/run/apply-event.ts"
+import { type DrivenState, InvalidEvent, type PlannedEvent } from "../../incidents/language/vocabulary.ts"
+import { type AppliedEvent, applyEvent, startSimulation } from "../../incidents/run/apply-event.ts"
 import { type BuiltCluster, type ClusterSpec, scenarioSpec } from "../../search/clusters/build.ts"
 import { cached } from "../../support/collections.ts"
 import { guaranteesOf } from "./guarantees.ts"
@@ -114,7 +114,7 @@ function runControl(link: SimulationLink, spec: ClusterSpec): Control | undefine
 
 function runAgain(link: SimulationLink, cluster: BuiltCluster): Control {
   const { plan } = link.prepared
-  const setup = { ...plan.start.after.setup, model: cluster.model as Model<DrivenState>, config: cluster.config }
+  const setup = { ...plan.setup, model: cluster.model as Model<DrivenState>, config: cluster.config }
   const run = [cached(starts, cluster, () => startSimulation(setup))]
   const [start, ...original] = listApplied(link)
   let stepsBefore = start?.steps.length ?? 0

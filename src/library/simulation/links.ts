@@ -1,9 +1,9 @@
 // What a simulation keeps beside its public fields: a chain of links back to the start, each with the steps of one event or list.
 
 import type { EnabledStep } from "../../engine/index.ts"
-import type { DrivenState } from "../../incidents/language/vocabulary.ts"
+import type { DrivenState, PlannedEvent } from "../../incidents/language/vocabulary.ts"
 import type { EventOutcome } from "../../incidents/report/client-view.ts"
-import type { AppliedEvent, PlannedEvent } from "../../incidents/run/apply-event.ts"
+import type { AppliedEvent } from "../../incidents/run/apply-event.ts"
 import { QuorateError } from "../../support/errors.ts"
 import type { Prepared } from "./setup.ts"
 import type { Simulation } from "./simulate.ts"

@@ -176,7 +176,7 @@ function findIdleTransactions({ plan }: Prepared, happened: readonly string[]): 
   const keys = Object.keys(partAt(plan.ample.config, ["transactions"]) ?? {})
   const key = keys.find((one) => !internalTopics.includes(one) && plan.isChosen(["transactions", one]))
   const isUsed = happened.some(
-    (name) => plan.file.vocabulary.eventNeeds[name]?.settings?.({})["transactions.interactive"],
+    (name) => plan.description.vocabulary.eventNeeds[name]?.settings?.({})["transactions.interactive"],
   )
   return key === undefined || isUsed ? [] : [{ kind: "unusedSetting", name: `transactions.${key}` }]
 }

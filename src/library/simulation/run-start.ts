@@ -125,7 +125,7 @@ export class RunStarts {
   /** A model that has every event with a weight. */
   #plan(setup: SimulationSetup, known: Extras): { extras: Extras; prepared: Prepared; weights: Weights } {
     const first = prepare(setup, this.#isFull ? { ...known, isFull: true } : known)
-    checkWeights(this.#caller, first.plan.file.vocabulary.words.map(nameOfWord), this.#given.named)
+    checkWeights(this.#caller, first.plan.description.vocabulary.words.map(nameOfWord), this.#given.named)
     if (this.#isFull)
       return { extras: first.extras, prepared: first, weights: resolveFullWeights(this.#caller, first, this.#given) }
     const weights = resolveBasicWeights(this.#caller, first, this.#given)

@@ -39,7 +39,7 @@ export function judgeSimulation(link: SimulationLink, strict: Strictness, wantsN
   const { given, wanted = [] } = provenance ?? {}
   const ofGiven = given?.before && judgeAs(given, findingsOf(given), () => "given", strict, wantsNames)
   if (ofGiven?.failures.length) return ofGiven
-  const { words } = link.prepared.plan.file.vocabulary
+  const { words } = link.prepared.plan.description.vocabulary
   const ownFaults = words.flatMap((word) => (wanted.includes(nameOfWord(word)) ? word.spends : []))
   // A search fails for the losses of a static quorum, because a dynamic one does not have them.
   const isOwn = ({ cause }: Finding): boolean =>

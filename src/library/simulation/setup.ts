@@ -9,9 +9,11 @@ import { extendSystem } from "../../formats/spec/extension.ts"
 import { withValue } from "../../formats/spec/profiled-config.ts"
 import { propertiesByName, type SystemExtension } from "../../formats/spec/system.ts"
 import type { Trace } from "../../formats/trace/read.ts"
-import { nameOfWord, needsOf, type Settings } from "../../incidents/language/vocabulary.ts"
-import { type FirstLeader, readIncidentFile } from "../../incidents/read/incident-file.ts"
-import { type IncidentPlan, planIncident } from "../../incidents/resolve/resolve.ts"
+import { parseEvent } from "../../incidents/language/event-text.ts"
+import { joinEvents, nameOfWord, needsOf, type Settings } from "../../incidents/language/vocabulary.ts"
+import type { FirstLeader, IncidentDescription } from "../../incidents/read/description.ts"
+import { numberEvents, readSetupKeys } from "../../incidents/read/setup.ts"
+import { type IncidentPlan, planIncident } from "../../incidents/run/plan.ts"
 import type { ClusterEvent } from "../../model/reduction/cluster-event.ts"
 import type { Rules } from "../../model/rules.ts"
 import type { Accepted } from "../../report/decide.ts"
@@ -79,13 +81,17 @@ export interface Prepared {
   readonly failOn: readonly string[]
 }
 
-/** The keys of an incident file that describe the cluster. They have no level of detail, so that an event can ask for a finer one. */
+/** The keys that describe the cluster. They have no level of detail, so that an event can ask for a finer one. */
 export function toWrittenKeys(setup: SimulationSetup): { readonly model: string; readonly config: unknown } {
   const { model, extends: base, config = {}, leader } = setup
   const hasTopics = model === "zookeeper" || partAt(config, ["kafka", "topics"]) !== undefined
   const withTopics = hasTopics ? config : withValue(config, ["kafka", "topics"], ["orders"])
   return { model, ...omitUndefined({ extends: base }), config: withTopics, ...omitUndefined({ leader }) }
 }
+
+/** The cluster of a setup as an incident without events. */
+export const describeSetup = (setup: SimulationSetup, known = systems): IncidentDescription =>
+  readSetupKeys({ ...createDocument(toWrittenKeys(setup), "simulate"), source: sourceOf(setup) }, known)
 
 /** Whoever counts the controllers means them to be separate. */
 const countsControllers = ({ config }: SimulationSetup): boolean =>
@@ -136,19 +142,18 @@ function build(setup: SimulationSetup, extras: Extras): Prepared {
   const extended = systems.map((one) =>
     one.name === setup.model ? extendSystem(one, { rules, state, actions, properties: own }) : one,
   )
-  // The model is planned as for an incident file, which needs at least one event. `heal` needs nothing of the model.
-  const events = extras.shaping.length > 0 ? extras.shaping : ["heal"]
-  const document = { ...createDocument({ ...toWrittenKeys(setup), events }, "simulate"), source: sourceOf(setup) }
-  const file = readIncidentFile(document, extended)
+  const description = describeSetup(setup, extended)
+  const { vocabulary } = description
+  const events = numberEvents(extras.shaping.flatMap((text) => joinEvents([parseEvent(vocabulary, text)])))
   const { generated = [] } = extras
   // Counting `crash-controller` as used selects a level of detail with separate controllers.
   const used = [...extras.words, ...(hasQuorumRule(setup) || countsControllers(setup) ? ["crash-controller"] : [])]
-  const laterWords = file.vocabulary.words.filter((word) => {
-    const [name, { included }] = [nameOfWord(word), needsOf(file.vocabulary, word)]
+  const laterWords = vocabulary.words.filter((word) => {
+    const [name, { included }] = [nameOfWord(word), needsOf(vocabulary, word)]
     return included === "always" || generated.includes(name) || (included === "onceUsed" && used.includes(name))
   })
   const plan = planIncident(
-    { ...file, laterWords, optionalWords: extras.isFull ? file.vocabulary.words : [] },
+    { ...description, events, laterWords, optionalWords: extras.isFull ? vocabulary.words : [] },
     {
       systems: extended,
       overrides: [],
@@ -162,7 +167,7 @@ function build(setup: SimulationSetup, extras: Extras): Prepared {
   const [written, described] = [createDocument(setup, "simulate"), { ...plan.ample, root: packageRoot }]
   const accepted = readAccepted(written, described)
   const failOn = readFailOn(written, setup.failOn ?? [], described)
-  return { setup, extras, plan, words: new Set(plan.file.laterWords?.map(nameOfWord)), named, accepted, failOn }
+  return { setup, extras, plan, words: new Set(plan.description.laterWords?.map(nameOfWord)), named, accepted, failOn }
 }
 
 /** Whether a replaced rule decides only among separate controllers. */

@@ -6,7 +6,7 @@ import { storedPartitions } from "../../../properties/kafka/stored-partitions.ts
 import type { Chance } from "../../engine/index.ts"
 import { newChance, newSeededRandom } from "../../engine/random/generate/chance.ts"
 import { type AnyArbitrary, type Drawn, shrinksOf } from "../../engine/random/portable-arbitrary.ts"
-import { isKafkaState } from "../../incidents/judge/losses/loss-watch.ts"
+import { isKafkaState } from "../../incidents/events/states.ts"
 import { parseEvent } from "../../incidents/language/event-text.ts"
 import { splitRace } from "../../incidents/language/race-text.ts"
 import { InvalidEvent } from "../../incidents/language/vocabulary.ts"
@@ -88,7 +88,7 @@ export function* listSmallerRuns(source: RunSource, failing: GeneratedRun): Iter
 }
 
 function fitTo({ start }: RunStart, items: Items): Iterable<Items> {
-  const { vocabulary } = linkOf(start, "step").prepared.plan.file
+  const { vocabulary } = linkOf(start, "step").prepared.plan.description
   return listRenamed(items, listIds(start), (text) => parseEvent(vocabulary, text))
 }
 

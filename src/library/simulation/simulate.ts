@@ -10,10 +10,10 @@ import type { KafkaDraft } from "../../incidents/events/kafka-arguments.ts"
 import { describeReach } from "../../incidents/events/reach.ts"
 import { EventDraft } from "../../incidents/language/event-draft.ts"
 import { parseEvent } from "../../incidents/language/event-text.ts"
-import { InvalidEvent, nameOfWord } from "../../incidents/language/vocabulary.ts"
+import { InvalidEvent, nameOfWord, type PlannedEvent } from "../../incidents/language/vocabulary.ts"
 import { type EventOutcome, viewEvent } from "../../incidents/report/client-view.ts"
 import type { KafkaConfig } from "../../incidents/resolve/cluster.ts"
-import { type AppliedEvent, applyEvent, type PlannedEvent } from "../../incidents/run/apply-event.ts"
+import { type AppliedEvent, applyEvent } from "../../incidents/run/apply-event.ts"
 import { allowedAcks } from "../../model/broker/index.ts"
 import { findStandIns } from "../../model/reduction/stand-ins.ts"
 import { QuorateError } from "../../support/errors.ts"
@@ -160,7 +160,7 @@ function parseItem({ plan }: Prepared, item: Item): readonly PlannedEvent[] {
   if (texts.length === 0 || texts.some((text) => typeof text !== "string"))
     throw new InvalidEvent(`expected an event such as "crash 1", or a list of events, found ${JSON.stringify(item)}`)
   return texts.map((text, at) => ({
-    ...parseEvent(plan.file.vocabulary, text),
+    ...parseEvent(plan.description.vocabulary, text),
     isInList: texts.length > 1,
     isJoined: at < texts.length - 1,
   }))
@@ -171,7 +171,7 @@ function addExtras(link: SimulationLink, events: readonly PlannedEvent[]): Extra
   const { words, extras, plan } = link.prepared
   const nameOf = ({ word }: Pick<PlannedEvent, "word">): string => (word === undefined ? "" : nameOfWord(word))
   const acksOf = (event: Pick<PlannedEvent, "word" | "text">): string | undefined =>
-    plan.file.system.name !== "zookeeper" && nameOf(event) === "write"
+    plan.description.system.name !== "zookeeper" && nameOf(event) === "write"
       ? /acks=(all|-?1|0)\b/.exec(event.text)?.[1]?.replace("-1", "all")
       : undefined
   const lacksAcks = (acks: string | undefined): boolean =>
@@ -180,14 +180,14 @@ function addExtras(link: SimulationLink, events: readonly PlannedEvent[]): Extra
   if (missing.length === 0) return undefined
   const earlier = listLinks(link)
     .flatMap(({ item }) => item ?? [])
-    .map((text) => parseEvent(plan.file.vocabulary, text))
+    .map((text) => parseEvent(plan.description.vocabulary, text))
   const all = [...earlier, ...events]
   return {
     ...extras,
     words: [...new Set([...extras.words, ...missing.map(nameOf)])].toSorted(),
     shaping: [
       ...all.flatMap((event) =>
-        plan.file.vocabulary.eventNeeds[nameOf(event)]?.included === "byArguments" ? event.text : [],
+        plan.description.vocabulary.eventNeeds[nameOf(event)]?.included === "byArguments" ? event.text : [],
       ),
       ...new Set(all.flatMap((event) => (acksOf(event) === undefined ? [] : `write acks=${acksOf(event)}`))),
     ],

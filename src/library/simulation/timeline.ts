@@ -2,15 +2,14 @@
 
 import { withValue } from "../../formats/spec/profiled-config.ts"
 import { timelineText } from "../../formats/trace/story-text.ts"
-import { runIncident } from "../../incidents/judge/judge-incident.ts"
-import { type IncidentTrace, toTrace } from "../../incidents/load.ts"
-import { readIncidentFile } from "../../incidents/read/incident-file.ts"
+import { judgeIncident } from "../../incidents/judge/judge-incident.ts"
+import { numberEvents } from "../../incidents/read/setup.ts"
 import { describeEnding } from "../../incidents/report/ending-text.ts"
+import { type IncidentTrace, toTrace } from "../../incidents/report/incident-trace.ts"
 import { formatDigest, selectParts } from "../../incidents/report/timeline-parts.ts"
 import { partAt } from "../../support/validate.ts"
-import { createDocument } from "../../support/yaml/document.ts"
 import { guaranteesOf } from "./guarantees.ts"
-import { linkOf, type SimulationLink } from "./links.ts"
+import { linkOf, listLinks, type SimulationLink } from "./links.ts"
 import { type AnySimulation, describeProperty, findViolatedProperty } from "./readers.ts"
 import { type Prepared, toWrittenKeys } from "./setup.ts"
 
@@ -28,13 +27,9 @@ export function describeRun(link: SimulationLink, property: string | undefined):
   const headline =
     property === undefined ? [] : [`Property ${property} is violated: ${describeProperty(link, property)}`]
   if (events.length === 0) return [...headline, head].join("\n")
-  const file = readIncidentFile(
-    createDocument({ ...toWrittenKeys(prepared.setup), events }, "simulate"),
-    prepared.plan.options.systems,
-  )
-  const plan = { ...prepared.plan, events: file.events }
+  const plan = { ...prepared.plan, events: numberEvents(listLinks(link).flatMap((one) => one.events)) }
   const properties = guaranteesOf(prepared).properties.filter(({ name }) => name === property)
-  const trace = toTrace(plan, runIncident(plan, { properties, skipsImpossible: true }), property)
+  const trace = toTrace(plan, judgeIncident(plan, { properties, skipsImpossible: true }), property)
   const remarks = trace.incident.events.flatMap(({ number, notes }) =>
     notes.map((note) => `In event ${number}, ${note}.`),
   )
@@ -57,9 +52,9 @@ export function incidentText(trace: IncidentTrace): string {
 /** A file's events may need less detail than those that a test could have generated. */
 function withGrain({ prepared: { setup, plan } }: SimulationLink): object {
   const keys = toWrittenKeys(setup)
-  const path = plan.file.vocabulary.grain.key.split(".")
+  const path = plan.description.vocabulary.grain.key.split(".")
   const grain = partAt(plan.ample.config, path)
-  return grain === plan.file.vocabulary.grain.levels[0]
+  return grain === plan.description.vocabulary.grain.levels[0]
     ? keys
     : { ...keys, config: withValue(keys.config, path, grain) }
 }

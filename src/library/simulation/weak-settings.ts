@@ -1,6 +1,6 @@
 // The run with which a suite shows what a weak setting costs.
 
-import { isKafkaState } from "../../incidents/judge/losses/loss-watch.ts"
+import { isKafkaState } from "../../incidents/events/states.ts"
 import type { KafkaConfig } from "../../incidents/resolve/cluster.ts"
 import { listWeakScripts } from "../../incidents/weak-scripts.ts"
 import type { LossName } from "../../report/losses.ts"

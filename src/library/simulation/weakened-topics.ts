@@ -2,8 +2,8 @@
 // settings that its user has, so what such a run loses is beyond the guarantee.
 
 import { storedMetadata } from "../../../properties/kafka/stored-partitions.ts"
+import { isKafkaState } from "../../incidents/events/states.ts"
 import type { RunFinding } from "../../incidents/judge/findings/evidence.ts"
-import { isKafkaState } from "../../incidents/judge/losses/loss-watch.ts"
 import type { KafkaConfig } from "../../incidents/resolve/cluster.ts"
 import { findWeakSetting, type LossName } from "../../report/losses.ts"
 import { partAt } from "../../support/validate.ts"

@@ -86,13 +86,13 @@ export function checkWeights(caller: string, names: readonly string[], given: We
 export function resolveBasicWeights(caller: string, { plan }: Prepared, given: GivenWeights): Weights {
   const hasNoVoters = partAt(plan.ample.config, ["kraft", "grain"]) === "log"
   const usual = (name: string): number => (hasNoVoters && name.endsWith("-controller") ? 0 : (basicWeights[name] ?? 0))
-  return combine(caller, plan.file.vocabulary.words.map(nameOfWord), given, usual)
+  return combine(caller, plan.description.vocabulary.words.map(nameOfWord), given, usual)
 }
 
 /** Every event that the model of this cluster has an action for. */
 export function resolveFullWeights(caller: string, { plan }: Prepared, given: GivenWeights): Weights {
   const possible = new Set(plan.ample.model.actions.filter(hasChoices).map(({ name }) => name))
-  const names = (plan.file.laterWords ?? [])
+  const names = (plan.description.laterWords ?? [])
     .filter(({ actions }) => actions.length === 0 || actions.some((name) => possible.has(name)))
     .map(nameOfWord)
   return combine(caller, names, given, fullWeightOf)

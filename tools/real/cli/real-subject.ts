@@ -1,8 +1,9 @@
 import { propertiesByName } from "../../../src/formats/spec/system.ts"
 import { judgeTrace } from "../../../src/formats/trace/judge.ts"
 import type { Trace } from "../../../src/formats/trace/read.ts"
-import type { Incident } from "../../../src/incidents/load.ts"
-import { describeEarlyEnd, nameLosses } from "../../../src/incidents/report/ending-text.ts"
+import { nameLosses } from "../../../src/incidents/judge/losses/names.ts"
+import { describeEarlyEnd } from "../../../src/incidents/report/ending-text.ts"
+import type { Incident } from "../../../src/incidents/report/incident-trace.ts"
 
 /**
  * Chooses what `--real` reproduces. For an incident that violates nothing, that is its first notice, such as an allowed

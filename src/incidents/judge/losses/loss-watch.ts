@@ -11,8 +11,8 @@ import { changedNames } from "../../../engine/large-records.ts"
 import type { LossStep } from "../../../formats/trace/timeline.ts"
 import type { Replica, StoredMetadata } from "../../../model/broker/index.ts"
 import { logOf } from "../../../model/kraft/quorum/voters.ts"
-import type { ZooKeeperState } from "../../../model/zookeeper/index.ts"
 import { cached } from "../../../support/collections.ts"
+import { isKafkaState, isZooKeeperState } from "../../events/states.ts"
 import { findServingLeader, type Loss, listLostRecords, listUnacknowledged } from "./losses.ts"
 import { CoordinatorEntries, type LostEntry } from "./lost-entries.ts"
 import { TransactionalRecords } from "./transactional-records.ts"
@@ -28,9 +28,6 @@ export interface RunLosses {
   /** The records that a producer has sent, and for which it has no acknowledgement. */
   readonly unacknowledged: readonly string[]
 }
-
-export const isKafkaState = (state: object): state is KafkaClusterState => "replicas" in state
-export const isZooKeeperState = (state: object): state is ZooKeeperState => "zkClients" in state
 
 /**
  * Sees the states of a run one by one. It keeps only the last, and for each partition the last in which it had a

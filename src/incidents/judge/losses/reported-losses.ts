@@ -3,9 +3,9 @@
 import type { Property, Step, Violation } from "../../../engine/index.ts"
 import { checkPropertyAt } from "../../../formats/trace/judge.ts"
 import { cached } from "../../../support/collections.ts"
+import { isKafkaState } from "../../events/states.ts"
 import { isAboutLoss } from "./loss-properties.ts"
-import type { RunLosses } from "./loss-watch.ts"
-import { findLosses, isKafkaState } from "./loss-watch.ts"
+import { findLosses, type RunLosses } from "./loss-watch.ts"
 import type { Loss } from "./losses.ts"
 
 /** A run that has happened, and what its properties have said about it. */

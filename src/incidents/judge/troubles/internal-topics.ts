@@ -10,8 +10,8 @@ import { internalPartitions, internalTopicKeys } from "../../../model/transactio
 import { formatCount, formatList } from "../../../support/text.ts"
 import { partAt } from "../../../support/validate.ts"
 import { hasTransactionEvents } from "../../events/kafka-transactions-state.ts"
+import { isKafkaState } from "../../events/states.ts"
 import type { KafkaConfig } from "../../resolve/cluster.ts"
-import { isKafkaState } from "../losses/loss-watch.ts"
 import { countMissingWithKraft, countMissingWithZooKeeper } from "./missing-replicas.ts"
 import { listWorseTroubles, type Trouble } from "./trouble.ts"
 

@@ -5,9 +5,9 @@ import type { Where } from "../../../engine/index.ts"
 import { topicOf } from "../../../model/broker/index.ts"
 import { listAssigned } from "../../../model/broker/partition-ids.ts"
 import { cached } from "../../../support/collections.ts"
-import type { IncidentPlan } from "../../resolve/resolve.ts"
+import { isKafkaState } from "../../events/states.ts"
+import type { IncidentPlan } from "../../run/plan.ts"
 import { resolveEvent } from "../../run/resolved-event.ts"
-import { isKafkaState } from "../losses/loss-watch.ts"
 import type { Loss } from "../losses/losses.ts"
 import type { Trouble } from "./trouble.ts"
 
@@ -53,7 +53,7 @@ export function listReplicas(
     ...troubles.filter(({ kind }) => kind !== "degraded").map(({ subject }) => subject),
     ...troubles.map(({ subject }) => subject),
   ])
-  const reduction = plan.start.after.setup.reduction
+  const reduction = plan.setup.reduction
   const byName = new Map(all.map((one) => [one.partition, one]))
   for (const one of reduction?.partitions.values() ?? []) {
     const brokers = reduction?.real.partitions.get(one.name)?.replicas ?? []

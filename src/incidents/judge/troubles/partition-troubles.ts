@@ -26,9 +26,8 @@ import { formatList } from "../../../support/text.ts"
 import { partAt } from "../../../support/validate.ts"
 import { isPaused } from "../../events/kafka-brokers.ts"
 import { hasController } from "../../events/reasons.ts"
+import type { Simulation } from "../../language/simulation.ts"
 import type { KafkaConfig } from "../../resolve/cluster.ts"
-import type { Simulation } from "../../run/apply-event.ts"
-
 import type { Trouble } from "./trouble.ts"
 
 export function listPartitionTroubles(simulation: Simulation<KafkaClusterState>): readonly Trouble[] {

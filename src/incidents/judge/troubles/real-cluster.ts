@@ -1,13 +1,11 @@
 // Extends the ending of a reduced cluster to the partitions and brokers that the model leaves out.
 
-import type { KafkaClusterState } from "../../../../properties/kafka/stored-partitions.ts"
-import { storedMetadata } from "../../../../properties/kafka/stored-partitions.ts"
+import { type KafkaClusterState, storedMetadata } from "../../../../properties/kafka/stored-partitions.ts"
 import { toRealName } from "../../../model/reduction/real-cluster.ts"
-import type { Reduction } from "../../../model/reduction/reduce.ts"
-import { isMoved } from "../../../model/reduction/reduce.ts"
+import { isMoved, type Reduction } from "../../../model/reduction/reduce.ts"
 import { findStandIns, type StandIns } from "../../../model/reduction/stand-ins.ts"
 import { cached } from "../../../support/collections.ts"
-import type { Simulation } from "../../run/apply-event.ts"
+import type { Simulation } from "../../language/simulation.ts"
 import { type Trouble, troubleLabels } from "./trouble.ts"
 
 const known = new WeakMap<object, StandIns>()

@@ -17,9 +17,9 @@ import { formatList } from "../../../support/text.ts"
 import { partAt } from "../../../support/validate.ts"
 import type { TransactionalCluster } from "../../events/kafka-transactions-state.ts"
 import { hasController } from "../../events/reasons.ts"
+import { isKafkaState, isZooKeeperState } from "../../events/states.ts"
+import type { Simulation } from "../../language/simulation.ts"
 import type { KafkaConfig } from "../../resolve/cluster.ts"
-import type { Simulation } from "../../run/apply-event.ts"
-import { isKafkaState, isZooKeeperState } from "../losses/loss-watch.ts"
 import { listInternalTopicTroubles, listMissingInternalTopics } from "./internal-topics.ts"
 import {
   listDivergences,

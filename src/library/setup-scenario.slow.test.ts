@@ -14,7 +14,8 @@ import {
 import { expect, test } from "vitest"
 import { minIsrOne } from "../../test/helpers/library/setups.ts"
 import { toScenario } from "./setup-scenario.ts"
-import { noExtras, prepare } from "./simulation/setup.ts"
+import { noExtras } from "./simulation/extras.ts"
+import { prepare } from "./simulation/setup.ts"
 
 test.each<object>([
   { model: "kraft" },

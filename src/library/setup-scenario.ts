@@ -17,8 +17,9 @@ import { readDocument } from "../support/yaml/document.ts"
 import { buildDefinition } from "./define-scenario.ts"
 import { type AnyDefinition, checkKeys, extendsScenario } from "./definition.ts"
 import type { SimulatedModel } from "./simulation/events.ts"
+import { noExtras } from "./simulation/extras.ts"
 import { isScenario, readSetup } from "./simulation/read-setup.ts"
-import { noExtras, prepare, type SimulationSetup, sourceOf } from "./simulation/setup.ts"
+import { prepare, type SimulationSetup, sourceOf } from "./simulation/setup.ts"
 import { readWrittenSetup } from "./simulation/written-setup.ts"
 
 const generalScenarios: Readonly<Record<SimulatedModel, string>> = {

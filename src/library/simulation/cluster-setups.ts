@@ -6,8 +6,9 @@ import { QuorateError } from "../../support/errors.ts"
 import { checkOptionNames } from "../../support/known-options.ts"
 import { partAt } from "../../support/validate.ts"
 import type { SimulatedModel } from "./events.ts"
+import { noExtras } from "./extras.ts"
 import { readSetup, type SetupOrScenario } from "./read-setup.ts"
-import { noExtras, prepare, type SimulationSetup } from "./setup.ts"
+import { prepare, type SimulationSetup } from "./setup.ts"
 import {
   findConflict,
   findKafkaLimits,

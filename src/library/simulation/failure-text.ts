@@ -1,7 +1,6 @@
 // The message of a suite that has failed.
 
-import type { KnownBug } from "../../formats/spec/known-bugs.ts"
-import { collectFixes } from "../../formats/spec/known-bugs.ts"
+import { collectFixes, type KnownBug } from "../../formats/spec/known-bugs.ts"
 import { withValue } from "../../formats/spec/profiled-config.ts"
 import { describeViolations } from "../../incidents/report/findings-text.ts"
 import type { Report } from "../../report/report.ts"
@@ -9,13 +8,14 @@ import { dropChunks } from "../../support/drop-chunks.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatList } from "../../support/text.ts"
 import { recommendation } from "../trust.ts"
+import { begin } from "./apply-item.ts"
 import { findAgain, specWith } from "./known-bugs.ts"
 import { linkOf, type SimulationLink } from "./links.ts"
 import { describeSearch } from "./provenance.ts"
 import type { RunFailure } from "./run-verdict.ts"
 import { writeIncident } from "./save-incident.ts"
 import { prepare, type SimulationSetup, sourceOf } from "./setup.ts"
-import { begin, step } from "./simulate.ts"
+import { step } from "./simulate.ts"
 import { describeRun } from "./timeline.ts"
 
 /** The timeline of a run that only the user's own check fails, and where it is saved. */

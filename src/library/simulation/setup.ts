@@ -1,6 +1,5 @@
-// Builds the model of a simulation. Its events are not known yet, so it is built for all that leave its shape alone.
-//
-// An event that needs a larger model, such as `add-broker`, adds to the setup's `Extras`, and the model is built again.
+// Builds the model of a simulation from its setup and from the `Extras` that its events need. Recent models are kept,
+// because suites and tests use the same setups again and again.
 
 import { isNotice, type Property, propertiesNamed } from "../../engine/index.ts"
 import { readAccepted, readFailOn } from "../../formats/spec/allowed-losses.ts"
@@ -9,12 +8,12 @@ import { extendSystem } from "../../formats/spec/extension.ts"
 import { withValue } from "../../formats/spec/profiled-config.ts"
 import { propertiesByName, type SystemExtension } from "../../formats/spec/system.ts"
 import type { Trace } from "../../formats/trace/read.ts"
+import { describeReach } from "../../incidents/events/reach.ts"
 import { parseEvent } from "../../incidents/language/event-text.ts"
-import { joinEvents, nameOfWord, needsOf, type Settings } from "../../incidents/language/vocabulary.ts"
+import { joinEvents, nameOfWord, needsOf, type PlannedEvent } from "../../incidents/language/vocabulary.ts"
 import type { FirstLeader, IncidentDescription } from "../../incidents/read/description.ts"
 import { numberEvents, readSetupKeys } from "../../incidents/read/setup.ts"
 import { type IncidentPlan, planIncident } from "../../incidents/run/plan.ts"
-import type { ClusterEvent } from "../../model/reduction/cluster-event.ts"
 import type { Rules } from "../../model/rules.ts"
 import type { Accepted } from "../../report/decide.ts"
 import { omitUndefined } from "../../support/collections.ts"
@@ -27,6 +26,7 @@ import type { FileKeys } from "../definition.ts"
 import { systems } from "../models.ts"
 import type { ConfigOf, StateOf } from "../types.ts"
 import type { SimulatedModel } from "./events.ts"
+import type { Extras } from "./extras.ts"
 
 /** A setup whose files have been read, as a simulation keeps it. */
 export interface SimulationSetup<Name extends SimulatedModel = SimulatedModel>
@@ -51,23 +51,7 @@ export const sourceKey = Symbol("source")
 export const sourceOf = (setup: SimulationSetup): ClusterSource | undefined =>
   (setup as { readonly [sourceKey]?: ClusterSource })[sourceKey]
 
-/** What the events so far have added to a setup. */
-export interface Extras {
-  /** The names of events that need a finer level of detail, or other bookkeeping. */
-  readonly words: readonly string[]
-  /** The events whose arguments change the size of the cluster, or name other acks than those of its producer. */
-  readonly shaping: readonly string[]
-  readonly needs?: Settings | undefined
-  /** The names of the events that a test generates. The model has them from the start. */
-  readonly generated?: readonly string[]
-  /** Set in a full search: the model has every event that fits the cluster. */
-  readonly isFull?: true
-  /** The events for which a large cluster is reduced. Without them, it is reduced as for a search. */
-  readonly reducesFor?: readonly ClusterEvent[]
-}
-
-export const noExtras: Extras = { words: [], shaping: [] }
-
+/** A setup with its built model. */
 export interface Prepared {
   readonly setup: SimulationSetup
   readonly extras: Extras
@@ -114,11 +98,9 @@ function identify(_: string, value: unknown): unknown {
 /** Equal for equal setups. */
 export const keyOf = (setup: unknown): string => JSON.stringify(setup, identify)
 
-export function prepare(setup: SimulationSetup, extras: Extras): Prepared {
-  if (!Array.isArray(setup.properties ?? []))
-    throw new QuorateError("USAGE", `simulate: properties: expected a list, found ${JSON.stringify(setup.properties)}`)
-  const key = keyOf([setup, extras, sourceOf(setup)])
-  const prepared = recent.get(key) ?? build(copyOf(setup), extras)
+const cacheKeyOf = (setup: SimulationSetup, extras: Extras): string => keyOf([setup, extras, sourceOf(setup)])
+
+function remember(key: string, prepared: Prepared): Prepared {
   recent.delete(key)
   recent.set(key, prepared)
   const [oldest = key] = recent.keys()
@@ -126,8 +108,30 @@ export function prepare(setup: SimulationSetup, extras: Extras): Prepared {
   return prepared
 }
 
+export function prepare(setup: SimulationSetup, extras: Extras): Prepared {
+  const key = cacheKeyOf(setup, extras)
+  return remember(key, recent.get(key) ?? build(copyOf(setup), extras))
+}
+
+/**
+ * The one model for a known list of events. A large cluster is reduced for them. A small one does not depend on the
+ * reduction, so it shares its model with all lists that need the same extras.
+ */
+export function prepareForEvents(setup: SimulationSetup, events: readonly PlannedEvent[], extras: Extras): Prepared {
+  const isSmall = (one: Prepared): boolean => one.plan.ample.reduction === undefined
+  const key = cacheKeyOf(setup, extras)
+  const shared = recent.get(key)
+  if (shared !== undefined && isSmall(shared)) return remember(key, shared)
+  const reduced = { ...extras, reducesFor: events.map((event) => describeReach(event)) }
+  const ownKey = cacheKeyOf(setup, reduced)
+  const prepared = recent.get(ownKey) ?? build(copyOf(setup), reduced)
+  return isSmall(prepared) ? remember(key, { ...prepared, extras }) : remember(ownKey, prepared)
+}
+
 /** A simulation reads its setup again when an event needs a larger model. By then the caller may have changed its own. */
 function copyOf({ rules, properties, actions, ...data }: SimulationSetup): SimulationSetup {
+  if (!Array.isArray(properties ?? []))
+    throw new QuorateError("USAGE", `simulate: properties: expected a list, found ${JSON.stringify(properties)}`)
   const code = omitUndefined({
     rules: rules && { ...rules },
     properties: properties?.slice(),

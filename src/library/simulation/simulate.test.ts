@@ -20,11 +20,12 @@ import {
   violationsOf,
   votesOf,
 } from "quorate"
-import { describe, expect, test } from "vitest"
+import { describe, expect, onTestFinished, test, vi } from "vitest"
 import { minIsrOne, recommended, twoReplicas } from "../../../test/helpers/library/setups.ts"
 import { expectFailureTranscript } from "../../../test/helpers/transcript.ts"
 import { vocabularies } from "../../incidents/events/vocabularies.ts"
 import { packageRoot } from "../../support/package-root.ts"
+import { systems } from "../models.ts"
 
 const newFolder = () => mkdtempSync(join(tmpdir(), "quorate-"))
 
@@ -83,6 +84,8 @@ describe.each(["kraft", "cluster"] as const)("%s", (model) => {
     const cluster = simulate(setup, events)
     expect([cluster.events, brokersOf(cluster.state).length]).toEqual([events, 4])
     expect(committedRecords(cluster.state, "orders-0")).toHaveLength(1)
+    const stepped = events.reduce((before, event) => step(before, event), simulate(setup))
+    expect([stepped.results, stepped.state]).toEqual([cluster.results, cluster.state])
   })
 
   test("a replaced rule decides, and a built-in property sees its harm", () => {
@@ -223,6 +226,29 @@ test("a simulation keeps the setup that it was given, also if the caller changes
 test("a count of controllers leaves the level of detail to the events", () => {
   const cluster = simulate({ model: "kraft", config: { kraft: { controllers: 3 } } }, ["lose-controller-disk 1"])
   expect(cluster.result.outcome).toBe("done")
+})
+
+test.each([
+  ["a small cluster", 3],
+  ["a reduced cluster", 14],
+])("simulate builds one model of %s for all its events", (_, brokers) => {
+  const build = vi.spyOn(systems.find(({ name }) => name === "kraft") as (typeof systems)[number], "model")
+  onTestFinished(() => build.mockRestore())
+  const setup = { ...recommended, config: { kafka: { brokers, topics: ["ledger"] } } }
+  const cluster = simulate(setup, ["write acks=1", "lose-disk 2", "add-partition ledger", "crash-controller 2"])
+  expect([cluster.results.length, build.mock.calls.length]).toEqual([4, 1])
+})
+
+test("lists of common events share the model of their setup", () => {
+  const setup = { ...recommended, config: { kafka: { topics: ["invoices"] } } }
+  const [start] = simulate(setup, ["write", "crash 1"]).history
+  expect(simulate(setup, ["stop 2"]).history[0]?.state).toBe(start?.state)
+})
+
+test("a timeline takes each spelling that step takes", () => {
+  expect(timelineOf(simulate(recommended, ["reassign orders 3,leader" as "heal"]))).toContain(
+    "Event 1: reassign orders",
+  )
 })
 
 test("an event that would make an earlier one impossible is refused", () => {

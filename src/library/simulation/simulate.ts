@@ -3,29 +3,22 @@
 // 1. A simulation never changes, and `step` depends only on its arguments. So a test can keep a cluster, and branch from it.
 // 2. The same events in an incident file end in the same cluster.
 // 3. An impossible event changes nothing, and neither does the rest of its list.
+// 4. `simulate` builds one model for all its events. `step` replaces the model if that lacks its event.
 
-import { sameData } from "../../engine/data.ts"
-import { withText } from "../../engine/random/portable-arbitrary.ts"
-import type { KafkaDraft } from "../../incidents/events/kafka-arguments.ts"
-import { describeReach } from "../../incidents/events/reach.ts"
-import { EventDraft } from "../../incidents/language/event-draft.ts"
-import { parseEvent } from "../../incidents/language/event-text.ts"
-import { InvalidEvent, nameOfWord, type PlannedEvent } from "../../incidents/language/vocabulary.ts"
-import { type EventOutcome, viewEvent } from "../../incidents/report/client-view.ts"
+import { InvalidEvent } from "../../incidents/language/vocabulary.ts"
+import type { EventOutcome } from "../../incidents/report/client-view.ts"
 import type { KafkaConfig } from "../../incidents/resolve/cluster.ts"
-import { type AppliedEvent, applyEvent } from "../../incidents/run/apply-event.ts"
-import { allowedAcks } from "../../model/broker/index.ts"
-import { findStandIns } from "../../model/reduction/stand-ins.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { partAt } from "../../support/validate.ts"
 import { recommendation } from "../trust.ts"
 import type { StateOf } from "../types.ts"
+import { begin, type Item, parseItem } from "./apply-item.ts"
 import type { EventsOf, SimulatedModel } from "./events.ts"
-import { endOf, linkOf, listLinks, register, type SimulationLink } from "./links.ts"
-import { describeSearch } from "./provenance.ts"
+import { extrasFor } from "./extras.ts"
+import { linkOf, type SimulationLink } from "./links.ts"
 import { readSetup, type SetupOrScenario } from "./read-setup.ts"
-import { type Extras, noExtras, type Prepared, prepare, type SimulationSetup } from "./setup.ts"
-import { timelineOf } from "./timeline.ts"
+import { applyOrRebuild, findMissingExtras } from "./rebuild.ts"
+import { describeSetup, type Prepared, prepareForEvents, type SimulationSetup } from "./setup.ts"
 
 /** A cluster or ensemble, with the events that have led to it. It has settled, unless a race has kept it from that. */
 export interface Simulation<Name extends SimulatedModel = SimulatedModel> {
@@ -55,24 +48,22 @@ export function simulate<Name extends SimulatedModel = "kraft">(
       "USAGE",
       `simulate: expected a list of events, such as ["write"], found ${JSON.stringify(events)}`,
     )
-  let cluster = begin(prepareFor(readSetup("simulate", setup), events as readonly Item[])) as Simulation<Name>
-  refuseImplausibleGuess(linkOf(cluster, "simulate").prepared)
-  for (const [index, event] of events.entries()) {
-    cluster = step(cluster, event)
+  const read = readSetup("simulate", setup)
+  const { vocabulary } = describeSetup(read)
+  const items = asUsageError(() => (events as readonly Item[]).map((item) => parseItem(vocabulary, item)))
+  const all = items.flatMap((item) => item.events)
+  const prepared = prepareForEvents(read, all, extrasFor(vocabulary, all))
+  refuseImplausibleGuess(prepared)
+  let cluster = begin(prepared)
+  for (const [index, item] of items.entries()) {
+    const link = linkOf(cluster, "simulate")
+    cluster = asUsageError(() => applyOrRebuild(link, item))
     const { outcome, event: text, notes } = cluster.result
     if (outcome !== "impossible") continue
-    const hint = linkOf(cluster, "simulate").prepared.plan.ample.guess ? `\n${recommendation}` : ""
+    const hint = prepared.plan.ample.guess ? `\n${recommendation}` : ""
     throw new QuorateError("USAGE", `simulate: events.${index}: ${text} is not possible: ${notes[0]}${hint}`)
   }
-  return cluster
-}
-
-/** A large cluster is reduced for all the events at once, so that it need not be rebuilt for each. */
-function prepareFor(setup: SimulationSetup, items: readonly Item[]): Prepared {
-  const prepared = prepare(setup, noExtras)
-  if (prepared.plan.ample.reduction === undefined) return prepared
-  const events = asUsageError(() => items.flatMap((item) => parseItem(prepared, item)))
-  return prepare(setup, { ...noExtras, reducesFor: events.map((event) => describeReach(event)) })
+  return cluster as Simulation<Name>
 }
 
 /** A simulation is one cluster, so it cannot try another replication factor, as a check does. */
@@ -104,158 +95,9 @@ export function step<Name extends SimulatedModel>(
   return link.last.next as Simulation<Name>
 }
 
-type Item = string | readonly string[]
-
-const atStart: EventOutcome = {
-  event: "",
-  parsed: { name: "", args: [] },
-  outcome: "done",
-  error: null,
-  records: [],
-  notes: [],
-}
-
-export const begin = (prepared: Prepared): Simulation =>
-  publish(
-    {
-      prepared,
-      before: undefined,
-      item: undefined,
-      events: [],
-      applied: [prepared.plan.start],
-      results: [],
-      changedRules: [],
-    },
-    atStart,
-  )
-
-/** Creates the public simulation, and registers its link. The lists are computed on demand, so `step` copies none. */
-function publish(parts: Omit<SimulationLink, "cluster">, result: EventOutcome): Simulation {
-  const lazily = (read: (links: readonly SimulationLink[]) => unknown): PropertyDescriptor => ({
-    get: () => read(listLinks(link)),
-  })
-  const cluster = Object.defineProperties(
-    { result },
-    {
-      setup: { value: parts.prepared.setup },
-      state: { value: parts.applied.at(-1)?.after.state },
-      results: lazily((links) => links.flatMap((one) => one.results)),
-      events: { ...lazily((links) => links.slice(1).map(({ item }) => item)), enumerable: true },
-      history: lazily((links) => links.map((one) => one.cluster)),
-    },
-  ) as Simulation
-  const link = register({ ...parts, cluster })
-  return Object.freeze(withText(cluster, () => ["", timelineOf(cluster), ...describeSearch(link), ""].join("\n")))
-}
-
 function advance(link: SimulationLink, item: Item): Simulation {
-  const { prepared } = link
-  const events = parseItem(prepared, item)
-  const extras = addReach(link, events, addExtras(link, events))
-  return extras === undefined ? apply(link, item, events) : apply(rebuild(link, extras), item, events)
-}
-
-function parseItem({ plan }: Prepared, item: Item): readonly PlannedEvent[] {
-  const texts = Array.isArray(item) ? item : [item]
-  if (texts.length === 0 || texts.some((text) => typeof text !== "string"))
-    throw new InvalidEvent(`expected an event such as "crash 1", or a list of events, found ${JSON.stringify(item)}`)
-  return texts.map((text, at) => ({
-    ...parseEvent(plan.description.vocabulary, text),
-    isInList: texts.length > 1,
-    isJoined: at < texts.length - 1,
-  }))
-}
-
-/** What these events need, if the present model lacks some of it. */
-function addExtras(link: SimulationLink, events: readonly PlannedEvent[]): Extras | undefined {
-  const { words, extras, plan } = link.prepared
-  const nameOf = ({ word }: Pick<PlannedEvent, "word">): string => (word === undefined ? "" : nameOfWord(word))
-  const acksOf = (event: Pick<PlannedEvent, "word" | "text">): string | undefined =>
-    plan.description.system.name !== "zookeeper" && nameOf(event) === "write"
-      ? /acks=(all|-?1|0)\b/.exec(event.text)?.[1]?.replace("-1", "all")
-      : undefined
-  const lacksAcks = (acks: string | undefined): boolean =>
-    acks !== undefined && !allowedAcks(partAt(plan.ample.config, ["kafka"]) as KafkaConfig).some((one) => one === acks)
-  const missing = events.filter((event) => !words.has(nameOf(event)) || lacksAcks(acksOf(event)))
-  if (missing.length === 0) return undefined
-  const earlier = listLinks(link)
-    .flatMap(({ item }) => item ?? [])
-    .map((text) => parseEvent(plan.description.vocabulary, text))
-  const all = [...earlier, ...events]
-  return {
-    ...extras,
-    words: [...new Set([...extras.words, ...missing.map(nameOf)])].toSorted(),
-    shaping: [
-      ...all.flatMap((event) =>
-        plan.description.vocabulary.eventNeeds[nameOf(event)]?.included === "byArguments" ? event.text : [],
-      ),
-      ...new Set(all.flatMap((event) => (acksOf(event) === undefined ? [] : `write acks=${acksOf(event)}`))),
-    ],
-  }
-}
-
-/** Asks for another reduction of a large cluster, if the present one does not stand for it after these events. */
-function addReach(
-  link: SimulationLink,
-  events: readonly PlannedEvent[],
-  extras: Extras | undefined,
-): Extras | undefined {
-  const end = endOf(link)
-  const { reduction } = end.setup
-  if (reduction === undefined) return extras
-  const added = events.map((event) => describeReach(event, new EventDraft(end) as unknown as KafkaDraft))
-  const reducesFor = [...end.past, ...added]
-  const isNamed = (name: string): boolean => end.past.some(({ partitions }) => partitions.includes(name))
-  const changesNothing = added.every(
-    (one) => one.reach === "partitions" && one.needs.length === 0 && one.partitions.every(isNamed),
-  )
-  const isForeseen = reducesFor.every((one, at) => sameData(one, reduction.events?.[at]))
-  if (changesNothing || isForeseen || findStandIns(reduction, reducesFor).isComplete) return extras
-  return { ...(extras ?? link.prepared.extras), reducesFor }
-}
-
-/** The same events in a model that has more. */
-export function rebuild(link: SimulationLink, extras: Extras): SimulationLink {
-  const prepared = prepare(link.prepared.setup, extras)
-  function replay(before: SimulationLink, { item }: SimulationLink): SimulationLink {
-    if (item === undefined) return before
-    const next = apply(before, item, parseItem(prepared, item))
-    const { outcome, event, notes } = next.result
-    if (outcome !== "impossible") return linkOf(next, "step")
-    throw new InvalidEvent(
-      `expected an event that fits the earlier ones, but with it ${event} is not possible: ${notes[0]}`,
-    )
-  }
-  return listLinks(link).reduce(replay, linkOf(begin(prepared), "step"))
-}
-
-/**
- * Applies an event or a list. If an event is possible only with other settings, the model is rebuilt with them, once,
- * and the item is tried again.
- */
-function apply(link: SimulationLink, item: Item, events: readonly PlannedEvent[]): Simulation {
-  const { prepared } = link
-  const { usage = {} } = prepared.plan.ample.system.extension ?? {}
-  const differences = Object.entries(usage).map(([name, counts]) => [name, counts.differences] as const)
-  const start = link.applied.at(-1) as AppliedEvent
-  const applied: AppliedEvent[] = []
-  for (const event of events) {
-    const before = applied.at(-1) ?? start
-    const one = applyEvent(before.after, event)
-    if (one.needs !== undefined && prepared.extras.needs === undefined)
-      return apply(rebuild(link, { ...prepared.extras, needs: one.needs }), item, events)
-    if (one.effect === "impossible") return publish(link, viewEvent(event, before.after, one, []))
-    applied.push(one)
-  }
-  const results = applied.map((one, at) =>
-    viewEvent(events[at] as PlannedEvent, (applied[at - 1] ?? start).after, one, applied.slice(at + 1)),
-  )
-  const changedRules = differences.flatMap(([name, count]) => (usage[name]?.differences === count ? [] : name))
-  const kept = typeof item === "string" ? item : [...item]
-  return publish(
-    { prepared, before: link, item: kept, events, applied, results, changedRules },
-    results.at(-1) as EventOutcome,
-  )
+  const parsed = parseItem(link.prepared.plan.description.vocabulary, item)
+  return applyOrRebuild(link, parsed, findMissingExtras(link, parsed.events))
 }
 
 function asUsageError<T>(work: () => T): T {

@@ -1,3 +1,5 @@
+// Replays a folder of saved traces and incidents as a regression test, with the verdicts of `quorate replay`.
+
 import { readdirSync, statSync } from "node:fs"
 import { join, sep } from "node:path"
 import type { Candidates } from "../commands/replay/guesses.ts"

@@ -1,4 +1,5 @@
-// When each event has ended, and so when the next event of a list begins. `examples.slow.test.ts` holds every event to this.
+// Says for each event at which moment it has ended, which is when the next event of a list begins. The manual's table
+// of events is generated from it, and `examples.slow.test.ts` checks every event against it.
 
 export const endings = {
   stopped: "once the process has stopped",

@@ -1,4 +1,4 @@
-// The events that go with races. They take no step of their own.
+// The events `wait` and `deliver`, which let the cluster go on after a race. They take no step of their own.
 
 import { type DrivenState, type EventWord, NeedlessEvent } from "../language/vocabulary.ts"
 

@@ -1,3 +1,5 @@
+// The entry of this folder: the vocabulary of each model that has events.
+
 import type { DrivenState, Vocabulary } from "../language/vocabulary.ts"
 import type { DrivenModelName } from "../model-names.ts"
 import { ensembleVocabulary } from "./ensemble-vocabulary.ts"

@@ -1,5 +1,7 @@
+// Speeds up the check of liveness after a long incident, by moving each consumer close to the end of its log.
+//
 // The consumer of an incident reads only when an event says so. Once faults have stopped, it would read every earlier
-// record one by one, which makes the check of liveness as slow as the whole run.
+// record one by one, which makes that check as slow as the whole run.
 
 import { storedPartitions } from "../../../properties/kafka/stored-partitions.ts"
 import { applyEffect } from "../../engine/index.ts"

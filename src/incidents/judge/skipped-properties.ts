@@ -1,3 +1,5 @@
+// Stops checking the properties that an incident's `allowedLosses` gives up after a fault.
+
 import type { Property } from "../../engine/index.ts"
 import { type AllowedLosses, withAllowedLosses } from "../../formats/spec/allowed-losses.ts"
 import type { Trace } from "../../formats/trace/read.ts"

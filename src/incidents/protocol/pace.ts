@@ -1,3 +1,5 @@
+// The randomness of one event in a timing that `check` generates. Without a pace, the cluster settles in a fixed order.
+
 /** How one event departs from the settled run. With any pace, its messages and timeouts come in a random order. */
 export interface Pace {
   readonly seed: number

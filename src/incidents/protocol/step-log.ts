@@ -1,3 +1,5 @@
+// Records the steps that one event takes, so that they can be undone if the event turns out to be impossible.
+
 import { type StepTracker, trackerOf } from "../../engine/incremental/step-tracker.ts"
 import type { Action, EnabledStep, Model } from "../../engine/index.ts"
 import { take } from "../../engine/walk.ts"

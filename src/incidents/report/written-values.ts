@@ -1,3 +1,5 @@
+// Lists the settings of an incident that the user has written, so that a result can name those that had no effect.
+
 import { listWrittenValues, type WrittenValue } from "../../formats/spec/written-values.ts"
 import type { IncidentPlan } from "../run/plan.ts"
 

@@ -1,4 +1,4 @@
-// Applies one event to a cluster or an ensemble, as a pure function of an immutable value.
+// Applies one event to a cluster or an ensemble, as a pure function from one `Simulation` to the next.
 //
 // Invariants, which `laws.slow.test.ts` checks:
 // 1. Every change of the state is a step of the model, so the steps of the results are an ordinary trace.

@@ -1,4 +1,5 @@
-// What makes one timing worse than another, in an operator's eyes.
+// Compares the ending of a timing with that of the settled run. A timing is worse if it loses more, or ends in an
+// outage that the settled run does not have.
 
 import type { Ending } from "../judge/judge-incident.ts"
 import type { Loss } from "../judge/losses/losses.ts"

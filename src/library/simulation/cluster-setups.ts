@@ -1,3 +1,5 @@
+// Generates setups of several sizes for a suite. `setup-sizes.ts` fits the generated numbers to each other.
+
 import type { RandomSource } from "../../engine/random/generate/picker.ts"
 import { createArbitrary, type Drawn, type PortableArbitrary } from "../../engine/random/portable-arbitrary.ts"
 import { withValue } from "../../formats/spec/profiled-config.ts"

@@ -1,5 +1,6 @@
-// Most bugs show in a tiny cluster, whose runs also cost far less. So most runs of a full search get a setup with fewer servers than
-// the one that was generated. It is one that the user's arbitrary shrinks to, so it meets all of that arbitrary's conditions.
+// Gives most runs of a full search a setup with fewer servers than the one that was generated, because most bugs show
+// in a tiny cluster, whose runs also cost far less. The user's arbitrary shrinks to that setup, so it meets all of the
+// arbitrary's conditions.
 
 import type { Chance } from "../../engine/index.ts"
 import { type AnyArbitrary, type Drawn, shrinksOf } from "../../engine/random/portable-arbitrary.ts"

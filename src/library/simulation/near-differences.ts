@@ -1,6 +1,8 @@
-// A replaced rule may decide otherwise than the original in one run of twenty, and do harm in few of those. So a run with such a
-// difference is followed by a few runs that share its first events. They stay within one generated value, so that fast-check's `path`
-// finds a failure again without the runs before it.
+// Searches harder where a replaced rule has decided otherwise than the original: such a run is followed by a few runs
+// that share its first events. A rule may differ in one run of twenty, and do harm in few of those.
+//
+// The added runs stay within one generated value, so that fast-check's `path` finds a failure again without the runs
+// before it.
 
 import type { Chance } from "../../engine/index.ts"
 import { drawRacingRun, type RacingOptions } from "./draw-racing-run.ts"

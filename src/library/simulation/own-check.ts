@@ -1,3 +1,5 @@
+// Calls the function that a user has passed as `check` to `assertRuns` or `assertTraces`.
+
 import { QuorateError } from "../../support/errors.ts"
 import { formatData } from "../../support/text.ts"
 import type { Simulation } from "./simulate.ts"

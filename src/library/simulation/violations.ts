@@ -1,3 +1,6 @@
+// The public question whether a simulation has violated anything. It refuses a pass that holds only for a guessed
+// setting.
+
 import { doubtGuess, type Guess } from "../../formats/spec/resolve-cluster.ts"
 import { assertPass } from "../../report/assert.ts"
 import { decide } from "../../report/decide.ts"

@@ -1,5 +1,5 @@
-// Generated requests can weaken a safe topic, as a reassignment to one replica does. A suite fails only for the weak
-// settings that its user has, so what such a run loses is beyond the guarantee.
+// Changes the cause of a loss if generated requests have weakened a safe topic, as a reassignment to one replica does.
+// A suite fails only for the weak settings that its user has, so what such a run loses is beyond the guarantee.
 
 import { storedMetadata } from "../../../properties/kafka/stored-partitions.ts"
 import { isKafkaState } from "../../incidents/events/states.ts"

@@ -1,3 +1,5 @@
+// The input and the output of this folder: the evidence of a run, and the findings that follow from it.
+
 import { budgetLeft, type Violation } from "../../../engine/index.ts"
 import type { Trace } from "../../../formats/trace/read.ts"
 import type { Finding } from "../../../report/report.ts"

@@ -1,3 +1,6 @@
+// Derives the findings of an incident's run, and names their known bugs. A bug is confirmed by running the same events
+// again with its fix.
+
 import { replay } from "../../../engine/index.ts"
 import { collectFixes } from "../../../formats/spec/known-bugs.ts"
 import { propertiesByName } from "../../../formats/spec/system.ts"

@@ -1,5 +1,5 @@
-// The entries that Kafka's coordinators write for transactions and groups are acknowledged records too. No client names
-// them, and the properties of transactions are exempt once one is lost. So this file reports the loss itself.
+// Finds the lost entries of Kafka's coordinators, such as a committed offset or the marker of a transaction. They are
+// acknowledged records too, but no client names them, and the properties of transactions are exempt once one is lost.
 
 import { type KafkaClusterState, replicaOf, storedPartitions } from "../../../../properties/kafka/stored-partitions.ts"
 import { changedNames } from "../../../engine/large-records.ts"

@@ -1,4 +1,5 @@
-// A record that was lost stays harmed, also if its topic is deleted afterwards. So each report of a loss is followed up.
+// Finds the records that were lost at each step where a property reports a loss. The last state is not enough, because
+// a lost record stays harmed even if its topic is deleted afterwards.
 
 import type { Property, Step, Violation } from "../../../engine/index.ts"
 import { checkPropertyAt } from "../../../formats/trace/judge.ts"

@@ -1,3 +1,6 @@
+// Follows the records of Kafka's transactions through a run. ZooKeeper's transactions are in
+// `zookeeper-transactions.ts`.
+
 import type { KafkaClusterState } from "../../../../properties/kafka/stored-partitions.ts"
 import { isAcknowledged } from "../../../../properties/transactions/outcomes.ts"
 import type { ReadRecord } from "../../../model/broker/history.ts"

@@ -1,4 +1,5 @@
-// The replicas of the partitions that matter to an incident. A result holds only for that placement, so it shows it.
+// Lists the replicas of the partitions that matter to an incident. A result shows them, because it holds only for that
+// placement.
 
 import { storedMetadata } from "../../../../properties/kafka/stored-partitions.ts"
 import type { Where } from "../../../engine/index.ts"

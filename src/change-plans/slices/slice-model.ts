@@ -2,7 +2,6 @@
 
 import { toStoredForm } from "../../formats/baseline/baseline.ts"
 import { withValue } from "../../formats/spec/profiled-config.ts"
-import { toStoredForm } from "../../formats/trace/baseline.ts"
 import { parseEvent } from "../../incidents/language/event-text.ts"
 import type { Simulation } from "../../incidents/language/simulation.ts"
 import { findWord, needsOf, type Settings } from "../../incidents/language/vocabulary.ts"

@@ -13,6 +13,8 @@ import { bytesLeft } from "./watch.ts"
 
 /** The diagram starts once the explicit search has passed both. */
 const startsAt = { seconds: 4, states: 1_000_000 } as const
+/** An explicit search whose frontier has shrunk to this share of its peak is near its end. So the diagram waits, at most so long. */
+const nearEnd = { frontier: 0.9, seconds: 15 } as const
 const sliceSeconds = 1
 /** Up to here, the explicit search may finish after a proof, because it also decides liveness. */
 const liveStatesMax = 10_000_000
@@ -61,12 +63,15 @@ export function raceWithDiagram(
   }
 
   let last: Progress | undefined
+  let frontierMax = 0
   function onProgress(progress: Progress): void {
     last = progress
+    frontierMax = Math.max(frontierMax, progress.frontier)
     const isAhead = states > progress.distinct
     watch.onProgress(isAhead ? { ...progress, diagramStates: states } : progress)
     if (progress.distinct < startsAt.states || progress.fairStates !== undefined) return
     const elapsed = host.now() - began
+    if (!isAhead && elapsed < nearEnd.seconds && progress.frontier < nearEnd.frontier * frontierMax) return
     const share = states > 10 * progress.distinct ? 0.9 : isAhead || seconds < 3 ? 0.25 : 0.1
     if (elapsed >= startsAt.seconds && seconds < share * elapsed && isWorking()) advance(progress)
   }

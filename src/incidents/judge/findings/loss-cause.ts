@@ -4,6 +4,7 @@
 
 import { causeOfFault } from "../../../../properties/exemptions/bounds.ts"
 import { createLossJudge } from "../../../../properties/kafka/durability.ts"
+import type { AnyClusterConfig } from "../../../../properties/kafka/stored-partitions.ts"
 import {
   hasLostMetadata,
   isKraft,
@@ -13,7 +14,6 @@ import {
   storedPartitions,
 } from "../../../../properties/kafka/stored-partitions.ts"
 import { hasLostMajority } from "../../../../properties/kraft/quorum/durability.ts"
-import type { AnyClusterConfig } from "../../../../properties/preconditions/cluster-facts.ts"
 import { hasForked } from "../../../../properties/zookeeper/committed.ts"
 import { recordKey } from "../../../model/broker/fault-history.ts"
 import type { AffectedRecord } from "../../../model/broker/history.ts"

@@ -1,12 +1,12 @@
 // Builds the command and the library: `node scripts/bundle.js [FOLDER [MORE ENTRIES…]]`, to `dist` by default. Node would need
 // longer to load each of our modules by itself than most commands need for their work, and would do it again in each thread.
-// The command is split into chunks, of which it loads only those that it needs. The library is one script (`bundle-library.js`).
+// The command and the library share chunks, of which each loads only those that it needs.
 import { readdirSync, rmSync } from "node:fs"
 import { basename, dirname, join, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 import { build } from "esbuild"
 import { buildIdDefinition } from "./build-id.js"
-import { buildLibraryScript, createEntryModules, listExternal } from "./bundle-library.js"
+import { buildLibraryScript, listExternal } from "./bundle-commonjs.js"
 import { commandFolder, libraryEntries } from "./entries.js"
 import { writeOutput } from "./write-output.js"
 
@@ -14,8 +14,8 @@ const root = fileURLToPath(new URL("..", import.meta.url))
 const [folder = "dist", ...more] = process.argv.slice(2)
 const outdir = resolve(root, folder)
 
-/** Entries keep their paths, and the code that they share goes to `chunks`. */
-const entries = [...Object.values(libraryEntries).map((path) => `${path}.ts`), "src/library/load-bundle.ts", ...more]
+/** The code that entries share goes to `chunks`. */
+const entries = [...Object.entries(libraryEntries).map(([out, path]) => ({ in: `${path}.ts`, out })), ...more]
 
 /** The executable and its threads are in the same place, with or without the tools. */
 const commandEntry = (name) => ({ in: `${commandFolder}/${name}.ts`, out: `src/cli/${name}` })
@@ -91,12 +91,7 @@ try {
     }),
     buildLibraryScript(options),
   ])
-  const outputFiles = [
-    ...renameChunks(shared),
-    ...bin.outputFiles,
-    library,
-    ...createEntryModules(outdir, shared.metafile),
-  ]
+  const outputFiles = [...renameChunks(shared), ...bin.outputFiles, library]
   outputFiles.forEach(writeOutput)
   removeOldCode(outputFiles)
 } catch (error) {

@@ -15,9 +15,5 @@ for (const name of readdirSync(dist, { recursive: true }))
 writeFileSync(join(outdir, "package.json"), '{ "type": "commonjs" }\n')
 
 // Both entries share one copy of the library, and so one QuorateError.
-writeFileSync(
-  join(outdir, "entries.js"),
-  'module.exports = require("../library.cjs")(require, require("node:url").pathToFileURL(__filename).href)\n',
-)
 for (const name of Object.keys(libraryEntries))
-  writeFileSync(join(outdir, `${name}.js`), `module.exports = require("./entries.js").${name}()\n`)
+  writeFileSync(join(outdir, `${name}.js`), `module.exports = require("../library.cjs").${name}()\n`)

@@ -2,4 +2,4 @@
 import { runThread } from "../src/cli/run-thread.ts"
 import { commands } from "./commands.ts"
 
-await runThread(commands, () => import("./index.ts"))
+await runThread(commands)

@@ -6,7 +6,6 @@ import { enableParseCache } from "../support/yaml/parse-cache.ts"
 import { type Commands, nameCommand } from "./commands.ts"
 import type { Io } from "./io.ts"
 import { main } from "./main.ts"
-import { shareLibrary } from "./module/share-library.ts"
 import { compileLate, compileQuickly, enableCompileCache, flushCompileCache } from "./process/compiler.ts"
 import type { WorkerInput } from "./process/messages.ts"
 import { work } from "./process/worker-io.ts"
@@ -30,9 +29,7 @@ async function loadAndRun(commands: Commands, argv: readonly string[], io: Io): 
   return main(argv, io, { commands, run, systems, incidents, deployment, gate })
 }
 
-/** `loadLibrary` gives what a user's module gets for `import "quorate"`. */
-export async function runThread(commands: Commands, loadLibrary: () => Promise<object>): Promise<void> {
-  shareLibrary(loadLibrary)
+export async function runThread(commands: Commands): Promise<void> {
   if (!process.env.NODE_DISABLE_COMPILE_CACHE) enableParseCache()
   // Only the thread of a command is started with `workerData`.
   if (!workerData) return (await import("./search-thread.ts")).awaitTasks()

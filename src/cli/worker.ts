@@ -2,4 +2,4 @@
 import { coreCommands } from "./commands.ts"
 import { runThread } from "./run-thread.ts"
 
-await runThread(coreCommands, () => import("../index.ts"))
+await runThread(coreCommands)

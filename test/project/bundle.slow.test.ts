@@ -78,6 +78,14 @@ test("no command loads a tool before it is used", () => {
   expect(ofTools.toSorted()).toEqual(["tools/commands.ts", "tools/worker.ts"])
 })
 
+test("the library loads no server, and none of the code that talks to one, before it is used", () => {
+  const modules = modulesOf("index.js", atOnce)
+  expect(modules).toContain("src/library/search.ts")
+  expect(modules.filter((module) => talksToServers(module) || /^tools\/serve\/(model|driver)\//.test(module))).toEqual(
+    [],
+  )
+})
+
 test("quorate test loads the model of a cluster only for --adapter", () => {
   const ofKraft = (module: string): boolean => module.startsWith("src/model/kraft/")
   expect(modulesOf(chunkOf("src/cli/test/command.ts"), atOnce).filter(ofKraft)).toEqual([])

@@ -183,15 +183,15 @@ describe("installed from npm pack, where there is nothing else", () => {
   )
 
   test.each([
-    ["import", "--input-type=module", 'await import("quorate")'],
+    ["import", "--input-type=module", 'await import("quorate")', "chunks/formats"],
     // Like Jest, Node takes the CommonJS build with this flag.
-    ["require", "--no-experimental-require-module", 'require("quorate")'],
-  ])("with %s, a stack trace has real names, files and lines", (_, flag, load) => {
+    ["require", "--no-experimental-require-module", 'require("quorate")', "library.cjs"],
+  ])("with %s, a stack trace has real names, files and lines", (_, flag, load, built) => {
     const code = `try { (${load}).findScenario("missing") } catch (error) { console.log(error.stack) }`
     for (const cwd of [app, gitApp]) {
       const stack = execFileSync(process.execPath, [flag, "-e", code], { cwd, encoding: "utf8" })
-      const [, file = "", line] = /at (?:\w+\.)?findScenario \((.+):(\d+):\d+\)/.exec(stack) ?? []
-      expect(file, stack).toBe(realpathSync(join(cwd, "node_modules/quorate/dist/library.cjs")))
+      const [, file = "", line] = /at (?:\w+\.)?findScenario \((?:file:\/\/)?(.+):(\d+):\d+\)/.exec(stack) ?? []
+      expect(file, stack).toContain(join(realpathSync(join(cwd, "node_modules/quorate/dist")), built))
       const lines = readFileSync(file, "utf8").split("\n")
       expect(lines[Number(line) - 1]).toMatch(/^ +throw /)
       const source = lines.slice(0, Number(line)).findLast((text) => text.startsWith("// src/"))

@@ -8,7 +8,6 @@ import { QuorateError } from "../../support/errors.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { hostModule } from "../process/module-host.ts"
 import { compileWithCommonJs, importHelper } from "./commonjs-imports.ts"
-import { provideSharedLibrary } from "./share-library.ts"
 
 type Exports = Readonly<Record<string, unknown>>
 
@@ -16,7 +15,6 @@ type Exports = Readonly<Record<string, unknown>>
 export async function importExports(file: string): Promise<Exports> {
   if (readFileSync(file).includes(0))
     throw new QuorateError("FILE", "Node runs only code in UTF-8. Save it in that encoding")
-  await provideSharedLibrary()
   return mergeDefaultExport(await hostModule(file, () => importFile(resolve(file))))
 }
 
@@ -38,7 +36,8 @@ function importFile(path: string): Promise<Exports> {
 function newLoader(tsconfigPaths: string | false): Jiti.Jiti {
   const require = createRequire(import.meta.url)
   const { createJiti } = require("jiti") as typeof Jiti
-  // With these, a module can import Quorate from a folder that has not installed it.
+  // With these, a module can import Quorate from a folder that has not installed it. The entries share their chunks with the
+  // command, so the module gets the command's own models and classes.
   const alias = {
     "quorate/package.json": join(packageRoot, "package.json"),
     "quorate/serve": join(packageRoot, "dist/serve.js"),

@@ -1,9 +1,10 @@
 // Parses the YAML of other programs into a tree in which each part knows its file and line. The size of a document and
 // the expansion of its aliases are limited, so that no input can exhaust the memory.
 
-import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, parseAllDocuments } from "yaml"
+import type { Node, Pair } from "yaml"
 import { inputError } from "../../support/problem.ts"
 import { guardYaml, type YamlRejection } from "../../support/yaml/guard.ts"
+import { loadYaml } from "../../support/yaml/library.ts"
 import { explainSyntax } from "../../support/yaml/syntax.ts"
 import { fixIndentation } from "./yaml-indents.ts"
 import { newLineFinder, splitDocuments, splitList, type YamlPiece } from "./yaml-pieces.ts"
@@ -113,7 +114,7 @@ function parseRoots(text: string): readonly (Node | null)[] | YamlRejection {
   const refused = guardYaml(measured, { isForeign: true })
   if (refused !== null) return refused
   const options = { prettyErrors: false, logLevel: "error", schema: "failsafe", uniqueKeys: false } as const
-  const documents = parseAllDocuments(text, { ...options, merge: false, resolveKnownTags: false })
+  const documents = loadYaml().parseAllDocuments(text, { ...options, merge: false, resolveKnownTags: false })
   const [error] = documents.flatMap(({ errors }) => errors)
   return error === undefined ? documents.map(({ contents }) => contents) : explainSyntax(text, error)
 }
@@ -158,7 +159,7 @@ class Reader {
   #part(node: Node | null, piece: YamlPiece, outerLine: number): YamlPart {
     const { file, text } = this.#source
     if (node === null) return new YamlPart(file, outerLine, {})
-    if (isAlias(node)) {
+    if (loadYaml().isAlias(node)) {
       const anchor = this.#anchors.get(node.source)
       const refuse = (says: string): Error => this.#errorAt(piece, node.range?.[0] ?? 0, says)
       if (anchor === undefined)
@@ -180,6 +181,7 @@ class Reader {
 
   #content(node: Node, piece: YamlPiece, line: number): Content {
     const { tag } = node
+    const { isMap, isScalar, isSeq } = loadYaml()
     if (isSeq(node)) return { tag, items: node.items.map((item) => this.#part(item as Node | null, piece, line)) }
     if (isMap(node)) return { tag, entries: this.#entries(node.items as Pair<Node | null, Node | null>[], piece, line) }
     if (!isScalar(node)) return {}

@@ -10,8 +10,8 @@ export type Harm = "loss" | "outage"
 /** Records get their numbers as they are sent, so only their counts can be compared between timings. */
 function countLosses({ lost, lostTopics }: Ending): readonly number[] {
   const count = (...kinds: readonly Loss["was"][]): number => lost.filter(({ was }) => kinds.includes(was)).length
-  const promised = count("acknowledged with acks=all", "committed in a transaction", "read by a consumer")
-  return [promised, promised + count("acknowledged with acks=1"), count("committed by ZooKeeper"), lostTopics.length]
+  const guaranteed = count("acknowledged with acks=all", "committed in a transaction", "read by a consumer")
+  return [guaranteed, guaranteed + count("acknowledged with acks=1"), count("committed by ZooKeeper"), lostTopics.length]
 }
 
 /** The ways in which a run has ended worse than the settled one. */

@@ -1,5 +1,4 @@
-// Builds the library as one script, `library.cjs`. `src/library/load-bundle.ts` runs it for ES modules, and `write-commonjs.js` writes
-// the entries for CommonJS. The script exports a function, so that each of them can pass its own `require`.
+// Builds the library as one CommonJS script, `library.cjs`, for loaders that cannot require an ES module. `write-commonjs.js` writes its entries.
 
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
@@ -47,21 +46,9 @@ export async function buildLibraryScript({ outdir, ...options }) {
     format: "cjs",
     supported: { "dynamic-import": false },
     define: { ...options.define, "import.meta.url": "bundleUrl" },
-    banner: { js: 'module.exports = function (require, bundleUrl) { "use strict"; const exports = {};' },
-    footer: { js: ["return exports }", ...licences].join("\n") },
+    banner: { js: '"use strict"; const bundleUrl = require("node:url").pathToFileURL(__filename).href;' },
+    footer: { js: licences.join("\n") },
   })
   const [{ path, text }] = outputFiles
   return { path, text: escapeToAscii(text) }
-}
-
-/** The ES modules that export the script's entries. They take their names from the `metafile` of a build of the same sources. */
-export function createEntryModules(outdir, metafile) {
-  return Object.entries(libraryEntries).map(([name, path]) => {
-    const { exports } = Object.values(metafile.outputs).find(({ entryPoint }) => entryPoint === `${path}.ts`)
-    const text = [
-      'import { loadEntry } from "./src/library/load-bundle.js"',
-      `export const {\n  ${exports.join(",\n  ")},\n} = loadEntry("${name}", new URL("./library.cjs", import.meta.url))\n`,
-    ].join("\n")
-    return { path: join(outdir, `${name}.js`), text }
-  })
 }

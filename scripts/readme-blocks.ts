@@ -1,5 +1,4 @@
-import { spawnSync } from "node:child_process"
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { groupScripts } from "../conformance/findings/groups/scripts.ts"
@@ -20,14 +19,7 @@ import { headlineFigures } from "./headline-figures.ts"
 import { listCurrentBugs, listCurrentEntries } from "./obstacles.ts"
 import { peerTable } from "./peer-table.ts"
 import { conditional, goals, propertiesByTopic } from "./property-tables.ts"
-import {
-  gateOutput,
-  implementationOutput,
-  incidentOutput,
-  planOutput,
-  proofOutput,
-  suiteOutput,
-} from "./readme-outputs.ts"
+import { divergenceOutput, proofOutput, suiteOutput } from "./readme-outputs.ts"
 
 /** A generated part of a page. */
 export interface ReadmeBlock {
@@ -42,26 +34,18 @@ const fenced = (language: string, text: string): string => [`\`\`\`${language}`,
 const shell = (args: readonly string[], output: string): string =>
   fenced("console", `$ npx quorate ${args.join(" ")}\n${output}`)
 
-/** Tables that come from data, a short command, and the failure of the example's test. */
+/** Tables that come from data, and the failure of the example's test. */
 export function quickBlocks(): readonly ReadmeBlock[] {
-  const survive = ["survive", "--controllers", "3"]
-  const quorum = ["quorum", "3", "4", "5"]
-  const incident = ["replay", incidentFile]
   return [
-    { name: "incident", page: incidentsPage, text: codeBlock("yaml", incidentFile) },
-    { name: "settled", page: incidentsPage, text: shell(incident, printed(incident)) },
-    { name: "kafka-events", page: incidentsPage, text: eventsTable("kraft", "cluster") },
+    { name: "kafka-events", page: incidentsPage, text: kafkaEvents() },
     { name: "endings", page: incidentsPage, text: endingsTable() },
-    { name: "ensemble-events", page: incidentsPage, text: eventsTable("zookeeper") },
-    { name: "survives", page: "docs/guides/survive.md", text: shell(survive, printed(survive)) },
+    { name: "ensemble-events", page: incidentsPage, text: ensembleEvents() },
     { name: "actions", page: "docs/internals/real-code.md", text: actionTables() },
     ...listBugsByGuarantee(listCurrentBugs()).map((block) => ({ ...block, page: "docs/reference/guarantees.md" })),
     { name: "current-bugs", page: "docs/reference/bugs.md", text: bugsTable() },
     { name: "group-bugs", page: "docs/findings/consumer-groups.md", text: groupBugs() },
-    { name: "suite", page: "README.md", text: codeBlock("typescript", "examples/durability.test.ts") },
     { name: "figures", page: "README.md", text: headlineFigures() },
     { name: "peers", page: "BENCHMARKS.md", text: peerTable() },
-    { name: "quorum", page: "docs/guides/quorums.md", text: shell(quorum, printed(quorum)) },
     { name: "glossary", page: "docs/reference/glossary.md", text: glossaryTable() },
     { name: "properties", page: "docs/reference/modelled.md", text: propertiesByTopic() },
     { name: "goals", page: "docs/reference/modelled.md", text: goals() },
@@ -75,21 +59,31 @@ export function quickBlocks(): readonly ReadmeBlock[] {
 }
 
 const incidentsPage = "docs/guides/incidents.md"
-const plansPage = "docs/guides/plans.md"
-const planFile = "examples/plan.yaml"
-const incidentFile = "examples/incident.yaml"
 
-const codeBlock = (language: string, file: string): string =>
-  `\`\`\`${language}\n${readFileSync(join(packageRoot, file), "utf8")}\`\`\``
+type EventRow = readonly [usage: string, meaning: string]
 
-/** An event that only one of the models has is marked with that model. */
-function eventsTable(...models: readonly string[]): string {
-  const all = models.flatMap((model) => (vocabularies.get(model)?.words ?? []).map((word) => ({ model, ...word })))
-  const rows = [...groupBy(all, ({ usage }) => usage)].map(([usage, [first, ...others]]) => [
-    `\`${usage}\``,
-    `${others.length + 1 < models.length ? `Only \`${first.model}\`: ` : ""}${first.about}`,
-  ])
-  return table(["Event", "Meaning"], rows)
+const eventRows = (model: string): readonly EventRow[] =>
+  (vocabularies.get(model)?.words ?? []).map(({ usage, about }) => [`\`${usage}\``, about])
+
+function kafkaEvents(): string {
+  const [kraft, cluster] = [eventRows("kraft"), eventRows("cluster")]
+  const isShared = ([usage]: EventRow): boolean => [kraft, cluster].every((rows) => rows.some(([one]) => one === usage))
+  const isOwn = (row: EventRow): boolean => !isShared(row)
+  return [
+    table(["Event", "Meaning"], kraft.filter(isShared)),
+    table(["Only with KRaft", "Meaning"], kraft.filter(isOwn)),
+    table(["Only with ZooKeeper", "Meaning"], cluster.filter(isOwn)),
+  ].join("\n\n")
+}
+
+/** An event that Kafka's tables explain in the same words is only named. */
+function ensembleEvents(): string {
+  const explained = new Set(eventRows("cluster").map((row) => row.join()))
+  const { repeated = [], own = [] } = Object.groupBy(eventRows("zookeeper"), (row) =>
+    explained.has(row.join()) ? "repeated" : "own",
+  )
+  const names = repeated.map(([usage]) => usage.replace(/ .*`/, "`")).join(", ")
+  return `${table(["Event", "Meaning"], own)}\n\nThese events are the same as in Kafka: ${names}.`
 }
 
 function endingsTable(): string {
@@ -161,18 +155,7 @@ function failure(): string {
   throw new Error("the planted bug was not found")
 }
 
-/** The verdict on the history that the example records. */
-export function judgedBlock(cwd: string): ReadmeBlock {
-  const recorder = join(packageRoot, "examples/recorder/print.ts")
-  writeFileSync(
-    join(cwd, "history.ndjson"),
-    spawnSync(process.execPath, ["--import", import.meta.resolve("tsx"), recorder]).stdout,
-  )
-  const judge = ["judge", "history.ndjson"]
-  return { name: "judged", page: "docs/guides/judge-your-own.md", text: shell(judge, printed(judge, cwd)) }
-}
-
-/** A famous bug: found and replayed. A history, checked. And what the README's examples print. */
+/** A famous bug: found and replayed. And the outputs that need a planted bug. */
 export async function searchBlocks(): Promise<readonly ReadmeBlock[]> {
   const cwd = mkdtempSync(join(tmpdir(), "quorate-pages-"))
   try {
@@ -181,14 +164,8 @@ export async function searchBlocks(): Promise<readonly ReadmeBlock[]> {
     if (trace === undefined) throw new Error(`no trace was written: ${found}`)
     const replay = ["replay", trace]
     return [
-      judgedBlock(cwd),
+      { name: "divergence", page: "docs/guides/test.md", text: fenced("text", await divergenceOutput()) },
       { name: "suite-output", page: "README.md", text: fenced("text", await suiteOutput()) },
-      { name: "incident-output", page: "README.md", text: fenced("console", incidentOutput()) },
-      { name: "gate-output", page: "README.md", text: fenced("console", gateOutput()) },
-      { name: "plan-verdict", page: "README.md", text: fenced("console", planOutput()) },
-      { name: "plan", page: plansPage, text: codeBlock("yaml", planFile) },
-      { name: "plan-output", page: plansPage, text: shell(["check", planFile], printed(["check", planFile])) },
-      { name: "implementation-output", page: "README.md", text: fenced("text", await implementationOutput()) },
       { name: "replay", page: "docs/reference/traces.md", text: shell(replay, printed(replay, cwd)) },
     ]
   } finally {
@@ -212,6 +189,3 @@ export function withBlock(page: string, { name, text }: ReadmeBlock): string {
   if (blockIn(page, name) === undefined) throw new Error(`there is no place for ${name}`)
   return page.replace(marked(name), (_all, start: string, _old, end: string) => `${start}${text}\n${end}`)
 }
-
-/** Text without what differs from run to run: how long it took. */
-export const maskTimes = (text: string): string => text.replaceAll(/\b[\d,.]+ (?:s|ms|min)\b/g, "some time")

@@ -53,8 +53,3 @@ test("its fix passes under the same fault", async () => {
   const { verdict, reason, failure } = await replay("fixed")
   expect(verdict, failure?.timeline.join("\n") ?? reason).toBe("passed")
 })
-
-test("the guide shows its config file", () => {
-  const guide = readFileSync(join(packageRoot, "docs/guides/spring.md"), "utf8")
-  expect(guide).toContain(readFileSync(join(example, "chaos.yaml"), "utf8"))
-})

@@ -115,15 +115,9 @@ test("a budget is used up, or leaves the given runs undecided", async () => {
   expect((await testImplementation(raft, { budget: 0.01, runs: 10_000 })).text).toMatch(/^\? undecided.*budget ended/s)
 })
 
-test("the guide shows the example's adapter, and a saved run replays as shown there", async () => {
+test("the reference shows the example's saved run", () => {
   const read = (file: string) => readFileSync(join(packageRoot, file), "utf8")
-  const { text } = await testImplementation(raftAdapter("figure-8"), {
-    replay: join(packageRoot, "examples/raft/figure-8.json"),
-  })
-  const guide = read("docs/guides/implementations.md")
-  expect(guide).toContain(read("examples/raft/adapter.ts"))
   expect(read("docs/reference/adapter-runs.md")).toContain(read("examples/raft/leaving-voter.json"))
-  expect(guide).toContain(text.split("\n").slice(0, -2).join("\n"))
 })
 
 /** A Raft whose nodes do not send some messages. */

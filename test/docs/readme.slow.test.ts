@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { blockIn, maskTimes, searchBlocks } from "../../scripts/readme-blocks.ts"
+import { blockIn, searchBlocks } from "../../scripts/readme-blocks.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
+import { maskTimes } from "../helpers/samples/excerpt.ts"
 
 test("the pages show what the commands and the examples print (npm run generate -- readme)", async () => {
   for (const { name, page, text } of await searchBlocks()) {

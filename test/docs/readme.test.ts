@@ -14,7 +14,6 @@ import { packageRoot } from "../../src/support/package-root.ts"
 import { commands as byName } from "../../tools/commands.ts"
 import { deadLinks, linksOf, quoted, tableRows } from "../helpers/markdown.ts"
 import { projectFiles } from "../helpers/project-files.ts"
-import { fileIn, quorate, toyRoot } from "../helpers/toy-io.ts"
 import { suites } from "../setup/suites.ts"
 
 const read = (path: string): string => readFileSync(join(packageRoot, path), "utf8")
@@ -111,11 +110,6 @@ test("docs/reference/exit-codes.md has the exit code of every verdict", () => {
     Number(code),
   ])
   expect(Object.fromEntries(found)).toEqual(exitCodes)
-})
-
-test.each(["docs/guides/scenarios.md", "docs/guides/consumer-groups.md"])("%s has a scenario that passes", (path) => {
-  const file = fileIn(toyRoot(), "page.yaml", /^model:.*?(?=^EOF|^```)/ms.exec(read(path))?.[0] ?? "")
-  expect(quorate(packageRoot, ["check", file, "--runs", "5"], {}, undefined, systems)).toMatchObject({ code: 0 })
 })
 
 test.each(quickBlocks())(

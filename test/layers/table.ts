@@ -222,5 +222,6 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["tools/worker", "cli tools/commands tools/index", "The entry of each thread"],
   ["tools/bin", "cli tools/commands", "The executable"],
   ["examples", "quorate vitest kafkajs fast-check", "They import only what a user can"],
+  ["examples/raft", "node", "A Raft with planted bugs, whose adapter is also a program"],
   ["examples/kafka-raft", "node cross-spawn", "Builds the adapter for Kafka's Raft, from within the installed package"],
 ]

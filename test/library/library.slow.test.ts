@@ -9,9 +9,7 @@ import { packageRoot } from "../../src/support/package-root.ts"
 import { examplesOf } from "../helpers/markdown.ts"
 
 const { always, committedMetadata, explore, kraftCluster, kraftClusterConfig, replicaOf } = library
-const examples = ["docs/reference/library.md", "docs/guides/cluster-adapters.md"].flatMap((page) =>
-  examplesOf(readFileSync(join(packageRoot, page), "utf8")),
-)
+const examples = examplesOf(readFileSync(join(packageRoot, "docs/reference/library.md"), "utf8"))
 
 /** `package.slow.test.ts` also checks their types, in a project that has only the installed package. */
 test.each(examples)("example %$ of the docs prints what the page shows", ({ code, prints }) => {

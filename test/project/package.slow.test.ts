@@ -25,6 +25,8 @@ import { version } from "../../src/support/version.ts"
 import { startFakeZooKeeper } from "../helpers/fake-zookeeper/index.ts"
 import { deadLinks, examplesOf, fencedBlocks } from "../helpers/markdown.ts"
 import { copyProject } from "../helpers/project-files.ts"
+import { fileNameOf, isTypeScript, readSamples, samplePages } from "../helpers/samples/read.ts"
+import { fileIn } from "../helpers/toy-io.ts"
 
 interface Packed {
   readonly filename: string
@@ -286,9 +288,7 @@ describe("installed from npm pack, where there is nothing else", () => {
       ),
     ]
     for (const source of sources) cpSync(source, join(app, basename(source)))
-    const snippets = ["docs/reference/library.md", "docs/guides/cluster-adapters.md"].flatMap((page) =>
-      examplesOf(readFileSync(join(installed, page), "utf8")),
-    )
+    const snippets = examplesOf(readFileSync(join(installed, "docs/reference/library.md"), "utf8"))
     for (const [index, { code }] of snippets.entries()) writeFileSync(join(app, `snippet${index + 1}.ts`), code)
 
     const options = {
@@ -399,52 +399,19 @@ describe("installed from npm pack, where there is nothing else", () => {
     })
   })
 
-  test("the guide to properties compiles, its tests pass, and its commands find the violation", () => {
-    const guide = readFileSync(join(installed, "docs/guides/properties.md"), "utf8")
-    const sources = fencedBlocks(guide, "typescript").map(({ text }) => [/^\/\/ (\S+)/.exec(text)?.[1], text])
-    const compilerOptions = { strict: true, module: "nodenext", noEmit: true, skipLibCheck: true }
-    const project = projectWith({
-      ...Object.fromEntries(sources),
-      "package.json": '{ "type": "module" }',
-      "tsconfig.json": JSON.stringify({ compilerOptions }),
+  test("the TypeScript samples of the README and the guides compile", () => {
+    const project = projectWith({ "package.json": '{ "type": "module" }' })
+    // A copy of a file is compiled where that file is.
+    const samples = samplePages.flatMap((page) => readSamples(page)).filter((one) => isTypeScript(one) && !one.from)
+    const files = samples.map((sample) => {
+      const { page, uses, text } = sample
+      if (uses) cpSync(join(installed, uses), join(project, page, basename(uses)), { recursive: true })
+      return fileIn(project, join(page, fileNameOf(sample)), text)
     })
-    const options = { cwd: project, encoding: "utf8", env: { ...process.env, VITEST: undefined } } as const
-    const runTool = (name: string, ...args: string[]) =>
-      spawnSync(join(packageRoot, "node_modules/.bin", name), args, options)
-    expect(runTool("tsc")).toMatchObject({ stdout: "", status: 0 })
-    expect(runTool("vitest", "run", "--no-color")).toMatchObject({
-      status: 0,
-      stdout: expect.stringMatching(/Tests +5 passed \(5\)/),
-    })
-    const commands = fencedBlocks(guide, "sh").flatMap(({ text }) => text.trim().split("\n"))
-    const results = commands.map((command) =>
-      spawnSync("npx", ["--no-install", ...command.split(" ").slice(1)], options),
-    )
-    const violated = { status: 1, stdout: expect.stringContaining("stored-twice") }
-    expect(results).toMatchObject([violated, violated])
-  })
-
-  test("the guides to models and extensions compile, and their modules give the verdicts that they show", () => {
-    const guides = ["models", "extensions"].map((name) =>
-      readFileSync(join(installed, `docs/guides/${name}.md`), "utf8"),
-    )
-    const [lease = "", confirm = ""] = guides.map((guide) => fencedBlocks(guide, "typescript")[0]?.text)
-    const compilerOptions = { strict: true, module: "nodenext", noEmit: true, skipLibCheck: true }
-    const cwd = projectWith({
-      "lease.ts": lease,
-      "confirm.ts": confirm,
-      "package.json": '{ "type": "module" }',
-      "tsconfig.json": JSON.stringify({ compilerOptions }),
-    })
-    const options = { cwd, encoding: "utf8" } as const
-    const check = (...args: string[]) =>
-      spawnSync(process.execPath, [join(installed, "dist/src/cli/bin.js"), "check", ...args], options)
-    expect(spawnSync(join(packageRoot, "node_modules/.bin/tsc"), options)).toMatchObject({ stdout: "", status: 0 })
-    expect(check("--module", "lease.ts").stdout).toContain(fencedBlocks(guides[0] ?? "", "text")[0]?.text)
-    const scenario = join(installed, "examples/proposals/three-replicas.yaml")
-    expect(check(scenario, "--module", "confirm.ts", "--set", "start=cold", "--runs", "100")).toMatchObject({
-      status: 0,
-    })
+    const options = ["--strict", "--module", "nodenext", "--noEmit", "--skipLibCheck", "--allowImportingTsExtensions"]
+    const tsc = join(packageRoot, "node_modules/.bin/tsc")
+    const result = spawnSync(tsc, [...options, ...files], { cwd: project, encoding: "utf8" })
+    expect(result).toMatchObject({ stdout: "", status: 0 })
   })
 
   test("the Jest example passes in Jest with default settings", () => {

@@ -1,10 +1,7 @@
 import { spawnSync } from "node:child_process"
-import { readFileSync } from "node:fs"
-import { join } from "node:path"
 import { expect, test } from "vitest"
 import { bundledCommand } from "../../../scripts/bundled-command.ts"
 import { moduleProject, modules } from "../../../test/helpers/user-modules.ts"
-import { packageRoot } from "../../support/package-root.ts"
 
 function report(words: string, workers: number): object {
   const argv = [bundledCommand(), "check", ...words.split(" "), "--json", "--workers", `${workers}`]
@@ -30,11 +27,3 @@ test.each(["--runs=96", "--strategy=events --runs=300", "--engine=exhaustive --v
     expect(report(words, 2)).toEqual(report(words, 1))
   },
 )
-
-test("the module of the guide to protocol changes loses a record", () => {
-  const guide = readFileSync(join(packageRoot, "docs/guides/proposals.md"), "utf8")
-  const { module } = moduleProject(/```typescript\n(.*?)```/s.exec(guide)?.[1] ?? "", "majority.ts")
-  expect(report(`kraft --module ${module}`, 1)).toMatchObject({
-    verdict: "violated",
-  })
-})

@@ -7,7 +7,7 @@ import { modeOf } from "../../tools/real-servers/zookeeper-server.ts"
 
 /** Starts servers, says where they are, and never ends by itself. */
 const program = `
-import { ZooKeeperEnsemble } from "./src/real-servers/zookeeper-ensemble.ts"
+import { ZooKeeperEnsemble } from "./tools/real-servers/zookeeper-ensemble.ts"
 const { servers, processes } = await ZooKeeperEnsemble.start()
 console.log(JSON.stringify({ servers, folder: processes.folder }))
 setInterval(() => {}, 1000)
@@ -19,7 +19,7 @@ test.each(["SIGKILL", "SIGINT"] as const)(
     const child = spawn(process.execPath, ["--import", "tsx", "--input-type=module", "--eval", program], {
       stdio: ["ignore", "pipe", "inherit"],
     })
-    const [said] = await once(child.stdout, "data")
+    const [said] = await once(child.stdout, "data", { signal: AbortSignal.timeout(120_000) })
     const { servers, folder } = JSON.parse(said)
     expect(existsSync(folder)).toBe(true)
 

@@ -22,7 +22,10 @@ export interface Stall {
   readonly row: Int32Array
 }
 
-/** Each call tests one more state, and throws `GivenUp` if the diagram is wrong about it. */
+/**
+ * Each call tests one more state of the set `root`, and throws `GivenUp` if the diagram is wrong about it. With `heals`, it also
+ * checks liveness from that state. `counts` caches the number of states below each node.
+ */
 export function newAudit(
   queries: Queries<object>,
   { nodes, levels }: Diagram,
@@ -37,6 +40,7 @@ export function newAudit(
   let walked = initialState(model)
   let drawn = 0
 
+  /** Converts a plain state to a row, by running an effect that assigns the whole state to the initial row. */
   function rowOf(state: object): Int32Array {
     const writes = stable(new Int32Array(0), () => writer.run((draft) => void Object.assign(draft, state)))
     recorder.end()
@@ -68,7 +72,8 @@ export function newAudit(
 
   return (root, counts, heals) => {
     drawn += 1
-    // A walk from the initial state has the order of keys and the identities that the model's own code makes.
+    // Three ways to pick a state take turns: the two kinds of `draw`, and a random walk from the initial state. Only the walk has the
+    // order of keys and the object identities that the model's own code makes.
     const isWalk = drawn % 3 === 0
     const state = isWalk ? walked : draw(root, drawn % 3 === 1 ? counts : undefined)
     const steps = enabledSteps(model, state)
@@ -78,6 +83,7 @@ export function newAudit(
       steps.map((step, at) => checker.ofStep(state, successors[at] as object, step)).find(Boolean)
     if (broken || checker.isStuck(steps, state) || !successors.every((one) => contains(root, rowOf(one))))
       throw new GivenUp("the model's code gives other results on plain states")
+    // The walk begins again after 100 steps on average, and in a state without successors.
     if (isWalk) walked = (below(100) > 0 && successors[below(successors.length)]) || initialState(model)
     const stall = heals && checkAfterHealing(checker, (ending) => heal(model, state, defaults.healingStepsMax, ending))
     return stall ? { property: stall.broken.property, row: rowOf(state) } : undefined

@@ -49,6 +49,7 @@ export function mergeNeighbours(given: readonly Column[]): readonly Group[] {
   function pairAt(at: number): { readonly both: Column; readonly shared: number } {
     const [a, b] = columns.slice(at) as [Column, Column]
     const both = joinColumns(a, b)
+    // The ratio is 1 for independent columns, and 2 for equal ones. The 0.01 avoids a division by 0 if both are constant.
     return { both, shared: both.size > combinationsMax ? 0 : (a.entropy + b.entropy + 0.01) / (both.entropy + 0.01) }
   }
   const pairs = columns.slice(1).map((_, at) => pairAt(at))

@@ -25,6 +25,7 @@ export class ContextTree {
   setChild(context: number, key: number, child: number): void {
     let table = this.#tableOf.all[context] as number
     const entries = (this.#words[table] as number) + 1
+    // A table doubles before it would be more than three quarters full.
     if (table === 0 || 4 * ((this.#words[table + 1] as number) + 1) > 3 * entries) {
       table = this.#move(table, Math.max(firstEntries, 2 * entries))
       this.#tableOf.all[context] = table

@@ -36,7 +36,7 @@ export interface DiagramOptions {
 
 const usualSizes = {
   walks: 100,
-  /** A cache has between 2 to the power of these many entries. */
+  /** A cache has at least 2 ** `cacheBitsMin` entries, and at most 2 ** `cacheBitsMax`. */
   cacheBitsMin: 16,
   cacheBitsMax: 22,
   /** Dead nodes and contexts are dropped when they take so many bytes, or twice as many as after the last time. */
@@ -46,7 +46,7 @@ const usualSizes = {
   firstCheck: 200_000,
   /** Random runs reach most goals sooner than the diagram finds them. */
   goalRuns: 200,
-  /** They also find many violations sooner. Each time that the work has doubled, there is one run for so much of it. */
+  /** Random runs also find many violations sooner. Each time that the work has doubled, there is one run for so many units of it. */
   workPerRun: 20_000,
   auditedStates: 600,
   healedStates: 150,
@@ -75,6 +75,7 @@ export class DiagramSearch {
   readonly #open = new Map<SafetyProperty, PropertyCheck>()
   readonly #reached = new Map<string, number>()
   readonly #audit: ReturnType<typeof newAudit>
+  /** By rule: how many of its steps are enabled, summed over all states. It is filled at the end of a proof. */
   readonly #taken: number[] = []
   #found: { readonly property: Property<object>; readonly way: WayBack } | undefined
   #audited = 0
@@ -136,6 +137,7 @@ export class DiagramSearch {
     return undefined
   }
 
+  /** Does the next piece of work: traces a violation back, checks the set so far, grows it, or finishes the proof. */
   #work(): ExhaustiveReport | undefined {
     const { meter } = this.#diagram
     const reachable = this.#reachable
@@ -237,6 +239,7 @@ export class DiagramSearch {
   ): ExhaustiveReport {
     const counts = new Map<number, number>()
     const distinct = this.#diagram.nodes.countStates(this.#reachable.root, counts)
+    // Liveness is checked only from a sample of states, so it can pass, but is never proved.
     const healing = clean === "undecided" ? clean : "passed"
     const outcome: VerdictInput = { clean, violations, reached: this.#reached, healing, wentOn: false }
     const times = new Map<string, number>()
@@ -283,7 +286,10 @@ export class DiagramSearch {
     return Math.max(cacheBitsMin, Math.min(cacheBitsMax, Math.ceil(Math.log2(1 + this.#diagram.meter.work))))
   }
 
-  /** Its largest table can double at any time. */
+  /**
+   * Whether less is free than half of the diagram's size. That much is kept in reserve, because its largest table can
+   * double at any time.
+   */
   #isMemoryShort(): boolean {
     const needed = this.bytes() / 2
     return (this.#options.memoryLeft?.(needed) ?? needed) < needed

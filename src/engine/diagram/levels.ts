@@ -108,6 +108,7 @@ export class Levels {
   listWrites(writes: RowWrites, first: number, last: number, direction: 1 | -1): number {
     let list = noWrites
     for (let level = last; direction * (level - first) >= 0; level -= direction) {
+      // `writes` has pairs of a slot and a number, and `at & ~1` is the index of the slot in the pair.
       const own = writes.filter((_, at) => this.levelOf(writes[at & ~1] as number) === level)
       if (own.length > 0) list = this.#prepend(level, own, list)
     }

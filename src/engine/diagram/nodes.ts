@@ -26,7 +26,7 @@ function hashEdges(words: Int32Array, from: number, to: number, level: number): 
 }
 
 export class Nodes {
-  /** Replaced when it grows. A copy stays right for the edges of the nodes that it has. */
+  /** Replaced when it grows. A caller may keep the old array, because the edges of the nodes in it never change. */
   words: Int32Array = new Int32Array(1_024)
   used = firstNode
   count = 0

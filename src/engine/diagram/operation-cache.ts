@@ -46,6 +46,7 @@ export class OperationCache {
   }
 
   #find(first: number, second: number): number {
+    // The highest `bits` bits of the hash choose an entry, which has three words: both numbers, and the result.
     return (Math.imul(Math.imul(first, 0x9e3779b1) ^ second, 0x85ebca6b) >>> this.#shift) * 3
   }
 }

@@ -32,6 +32,7 @@ export function chooseLevels(
   /** A component that no walk has changed joins the one whose name begins most like its own. */
   function choose(slot: number): number {
     const name = nameOf(slot)
+    // The length of the prefix that the two names share. The line break differs from any letter, so `findIndex` always finds an end.
     const likeness = (other: number): number =>
       other === slot
         ? Number.POSITIVE_INFINITY
@@ -72,6 +73,7 @@ function walk(queries: Queries<object>, count: number, below: SeededChoice): rea
   const rows: Int32Array[] = []
   for (let left = count; left > 0; left -= 1) {
     queries.row.fill(0)
+    // Each walk draws very uneven weights for the rules, and prefers those of the protocol.
     const weights = new Map(
       queries.rules.map((rule) => [rule, below(10) ** 3 * (rule.action.kind === "protocol" ? 3 : 1) + 1]),
     )
@@ -128,10 +130,12 @@ function arrange(groups: readonly Group[], effects: readonly Query[], below: See
   let cost = costOf(order)
   const tries = Math.min(40_000, 6 * order.length ** 2)
   for (let done = 0, heat = cost / length / 4; done < tries; done += 1) {
+    // Moves one to five neighbouring groups to another place, and sometimes reverses them.
     const other = [...order]
     const moved = other.splice(below(order.length), 1 + below(1 + below(5)))
     other.splice(below(other.length + 1), 0, ...(below(3) === 0 ? moved.reverse() : moved))
     const otherCost = costOf(other)
+    // A better order is always accepted. A worse one is accepted with a probability that falls with its extra cost and with time.
     if (otherCost - cost >= -heat * (1 - done / tries) ** 2 * Math.log((1 + below(1_000)) / 1_000)) continue
     order = other
     cost = otherCost

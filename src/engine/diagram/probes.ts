@@ -73,6 +73,7 @@ export class Probes {
   refresh(probe: Probe): boolean {
     const levels = this.#levels
     const placed = (slots: Iterable<number>): number[] => [...slots].filter((slot) => levels.levelOf(slot) !== noLevel)
+    // Each term of this sum only grows. So the same sum means that nothing was learned.
     let knowledge = this.#generation
     for (const { reads, writes, dropped, readsStep } of probe.sources) {
       knowledge += dropped + Number(readsStep)
@@ -106,6 +107,7 @@ export class Probes {
 
   /** The context below a level for one of several cases that the probe's `decide` tells apart. */
   branch(probe: Probe, context: number, which: number, level: number): number {
+    // The complement is negative, and so differs from the classes of edges, which `next` uses as keys.
     return this.#findContext(probe, context, ~which, level)
   }
 
@@ -185,6 +187,7 @@ export class Probes {
 /** What a step itself puts at a position of the row that its properties read, or -1. */
 function readMove({ step, writes }: Move, position: number): number {
   if (position === stepAt) return step
+  // A move supplies only the state after the step, which is at the even positions.
   if (position % afterAt.times !== afterAt.plus % afterAt.times) return -1
   const slot = slotOfStepRow(position)
   for (let at = writes.length - 2; at >= 0; at -= 2) if (writes[at] === slot) return writes[at + 1] as number

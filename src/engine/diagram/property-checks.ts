@@ -73,7 +73,8 @@ export class PropertyChecks {
     const accepts = this.#testStandstills(still)
     return this.#inTurn(this.#saturation.rules, (probed, root) => {
       const { steps, effect } = probed.rule
-      // The first test can show that the property asks which step it is.
+      // If the property never asks which step it is, a test with any step, here number 0, covers all. But that test can itself show
+      // that the property asks, so `readsStep` is read again afterwards.
       const acceptsAny = !still.readsStep && accepts(0, root)
       const canSkip = still.readsStep ? [...steps].every((step) => accepts(step, root)) : acceptsAny
       if (canSkip && effect.writes.isDisjointFrom(still.reads)) return undefined
@@ -90,7 +91,8 @@ export class PropertyChecks {
       try {
         return standstill === undefined ? open : probes.follow(own, query, level, standstill)
       } catch (error) {
-        // A standstill is no step of the model, so the property need not cope with it.
+        // A standstill is no step of the model, so the property need not cope with it. If it throws, the answer 1 says that it rejects
+        // the standstill, and so all real steps are checked.
         if (error instanceof GivenUp && error.cause !== undefined) return 1
         throw error
       }

@@ -32,7 +32,7 @@ export interface Query {
   /** Whether its row has a step with the states before and after it. */
   readonly isOfStep: boolean
   readonly tree: DecisionTree
-  /** Slots. */
+  /** The slots that it has ever read and written, and the records whose names it has listed. */
   readonly reads: Set<number>
   readonly writes: Set<number>
   readonly listed: Set<StatePlace>
@@ -62,6 +62,7 @@ export interface Move {
 /** In place of the step of a move, for a property that has never asked which step it is. */
 export const anyStep = -1
 
+/** A step row has the step at position 0, and slot s at the positions 2s + 1 (before the step) and 2s + 2 (after it). */
 export const slotOfStepRow = (position: number): number => (position - 1) >> 1
 
 export class Queries<S extends object> {
@@ -88,7 +89,9 @@ export class Queries<S extends object> {
   #stepRow: Int32Array = new Int32Array(0)
 
   constructor(given: Model<S>) {
+    // This validates the model, and freezes its initial state.
     initialState(given)
+    // The splits of an explicit search without symmetry, and without a saved search.
     const { splits, choiceBounds } = chooseSplits(given, false, undefined)
     this.model = stopOutside(given)
     this.catalogue = newCatalogue(this.model, splits)

@@ -58,7 +58,8 @@ export class Reachable {
       const { root } = this
       const hasLearned = saturation.lessons !== this.#lessonsBefore
       this.isComplete = root === this.#before && !hasLearned
-      // A cached image can lack what was learned after it. That costs rounds, so it goes once the learning has ended.
+      // A cached image lacks what was learned after it was computed, which costs further rounds. So the images are
+      // dropped once a round has learned nothing.
       if (!this.isComplete && !hasLearned) saturation.forget()
       nodes.forgetClosures()
       this.#before = root

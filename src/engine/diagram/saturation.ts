@@ -150,7 +150,11 @@ export class Saturation {
     }
   }
 
-  /** A rule that leaves this edge waits until the others add nothing more to it, so that it moves a large set only once. */
+  /**
+   * Fires the rules of a level on one edge until its child stops growing. A rule whose successors are all on other
+   * edges waits until the other rules add nothing more to this one, so that it moves a large set only once.
+   * `isComplete` says that a pass fires all rules.
+   */
   #closeEdge(level: number, value: number, closing: Closing): void {
     let rules = this.#byLevel[level] as readonly ProbedRule[]
     for (let isComplete = true; ;) {
@@ -191,6 +195,7 @@ export class Saturation {
   #image(guard: Probe, effect: Probe, level: number, node: number, ofGuard: number, context: number): number {
     const answer = this.#probes.answers.all[context] as number
     if (answer === 0) return noImage
+    // Once the answer is decided, all contexts with that answer share one image. Its complement is negative, and so is no context.
     const key = answer === open ? context : ~answer
     const known = this.images.get(node, key)
     if (known >= 0) return known

@@ -103,7 +103,7 @@ export class StepSearch {
       const below = probes.next(this.probe, own, level, value)
       if (this.#search(guard, effect, level + 1, child, guardBelow, effectBelow, below)) return true
     }
-    // Without a visible move below, the property's own context makes no difference.
+    // Without a visible move below, the property's own context makes no difference. `~this.probe.start` then stands for any context.
     cleared.add(node, ofEffect, this.#sightings === before ? ~this.probe.start : own)
     return false
   }

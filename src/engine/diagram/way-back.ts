@@ -15,7 +15,7 @@ interface Visit {
   readonly next?: { readonly step: number; readonly visit: Visit }
 }
 
-/** Values that were found later have larger numbers. */
+/** Estimates how far a row is from the initial one, which is all zeros. Values that were found later have larger numbers. */
 const distanceOf = (row: Int32Array): number => row.reduce((sum, number) => sum + Math.log2(1 + number), 0)
 
 const keyOf = (row: Int32Array): string => row.subarray(0, row.findLastIndex(Boolean) + 1).join()

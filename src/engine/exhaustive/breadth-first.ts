@@ -176,6 +176,7 @@ export function searchBreadthFirst<S extends object>(
     const { kernel } = thread
     if (kernel?.store.identity !== "rows") return
     const { position, counts } = beforeSlice
+    // The transitions of the last slice: all so far, without the initial state, minus those that were counted before the slice.
     const steps = counts.slice(0, actions.length).reduce((left, count) => left - count, generated() - 1)
     const misses = [
       rowModel.transitions.memo.bypass?.review((expanded - position.expanded) / threads),
@@ -185,6 +186,7 @@ export function searchBreadthFirst<S extends object>(
     ]
     if (!misses.includes(true) || distinct > movedMax) return
     const isNew = from === startPosition
+    // `added` has one entry for each value in the catalogue. So this asks whether there are more than half as many values as states.
     if (board.threads > 1 && isNew && 2 * rowModel.catalogue.added.length > distinct) throw new FasterAlone()
     leaveKernel(thread, board, expanded)
   }
@@ -211,6 +213,7 @@ export function searchBreadthFirst<S extends object>(
       cut(end)
       return false
     }
+    // If the kernel has no room for another round, the slice ends here, and `makeRoom` decides before the next one.
     if (!prepareRound(thread, board)) target = expanded
     return true
   }
@@ -246,7 +249,8 @@ export function searchBreadthFirst<S extends object>(
   const endWatch = from === startPosition ? watchItems(rowModel, () => distinct) : undefined
   run()
   endWatch?.()
-  // Only mailboxes can hold successors of states that do not count as expanded.
+  // Only mailboxes can hold successors of states that do not count as expanded. `ordinalMask` is the largest ordinal, so this cuts
+  // after all transitions of the last expanded state.
   if (last === undefined && expanded < target && thread.kernel === undefined)
     cut({ parent: expanded - 1, ordinal: ordinalMask })
   // A search that ended at a transition has expanded a state only in part, so it is saved as it was before that slice.

@@ -43,7 +43,7 @@ export function* encodeCheckpoint<S extends object>(
   of: SearchIdentity,
   { position, counts, widest }: SearchPause,
 ): Iterable<Uint8Array> {
-  // Rows of the kernel can end with words that are not used.
+  // Rows of the kernel can end with words that are not used. A new layout of the same widths leaves those out.
   const layout = newLayout(widthsOf(thread.store.layout))
   yield* encodeHeader({
     format: 2,
@@ -92,6 +92,7 @@ export function resume<S extends object>(
   if (!sameData({ ...parseSavedIdentity(header), actions: of.actions }, of)) throw otherSearchError()
   const counts = remapCounts(rowModel.model, header)
   restoreNumbers(rowModel, header)
+  // The 0 is the number of expanded states. `resumeAt` sets the saved number below.
   if (thread.kernel?.hasRoom(thread.kernel.nextLayout()) === false) leaveKernel(thread, board, 0)
   sendCommand(thread, board, "relayout")
   const { position, findings } = header
@@ -99,6 +100,7 @@ export function resume<S extends object>(
   // The board sums the counts of all threads. The first thread's are adjusted, so that the sums equal the saved ones.
   const ours = board.counts[0] as Float64Array
   for (const [at, count] of counts.entries()) ours[at] = (ours[at] as number) + count - sumCounts(board, at)
+  // The board has two words for each property, and those of the first thread come first.
   for (const { property, parent, ordinal } of findings) board.findings.set([parent, ordinal], property * 2)
   board.reports[reportFields.maxOutDegree] = header.widest
   checkNewActions(rowModel, thread, board, header)

@@ -125,6 +125,7 @@ export function checkLeadsToRun<S extends object>(
 ): Where | null {
   const run = replay(model, [...steps, ...loop])
   if (run.kind === "refused" || !isFairLoop(model.actions, run.states.slice(steps.length), loop)) return null
+  // The index of the initial state in the run: 1 if the run begins in a root, and otherwise 0.
   const first = countRoots(model)
   for (const { where, whenever, eventually } of listMembers(property)) {
     const lastDone = run.states.findLastIndex(

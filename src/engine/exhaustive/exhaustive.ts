@@ -158,9 +158,11 @@ function leadSearch<S extends object>(
 ): ExhaustiveReport {
   const { model, searchedModel, properties, judged, saved, splits } = search
   const { all, checkpoint } = options
+  // The last argument is the number of this thread.
   const { rowModel, canon, board, thread } = setUpThread(searchedModel, judged, { ...options, ...splits }, memory, 0)
   const fairLimits: HealingLimits = {
     ...options,
+    // Reports the progress of the liveness checks, as the number of states in their graph. They call it only after `searched` is set.
     onFairStates: (fairStates) => {
       const { distinct, generated, depth } = searched
       options.onProgress({ runs: 0, steps: 0, distinct, generated, depth, frontier: 0, fairStates })
@@ -199,6 +201,7 @@ function leadSearch<S extends object>(
     const broken = searched.findings.flatMap((finding) => {
       const property = propertyOf(rowModel, finding)
       if (property.kind === "sometimes") return []
+      // With symmetry, several steps can lead to the last row. For a step property, the trace must end with one that violates it.
       const isWanted = (before: S, after: S, step: Step) =>
         property.kind !== "alwaysNext" || property.broken(before, after, step) !== null
       return [
@@ -211,7 +214,8 @@ function leadSearch<S extends object>(
         .sort((a, b) => a.steps.length - b.steps.length || order(a) - order(b))
         .slice(0, all ? undefined : 1)
         .map((candidate) => confirmViolation(model, candidate))
-        // Healing runs ahead of the search, through states that it has not checked yet.
+        // Healing runs ahead of the search, through states that it has not checked yet. If a step there violates a safety property,
+        // that violation is reported instead.
         .map((one) => {
           if (all || one.healing === undefined) return one
           return findSafetyViolation(model, newPropertyChecker(properties), [...one.steps, ...one.healing]) ?? one

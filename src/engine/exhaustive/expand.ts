@@ -131,12 +131,14 @@ export class Expander<S extends object> {
       const number = writes[at + 1] as number
       const old = row[slot] as number
       if (number === old) continue
+      // A new component is not in the layout yet, and `most[slot]` is undefined for it. The negated test catches that too.
       if (!(number <= (most[slot] as number))) return false
       const values = slots[slot] as (typeof slots)[number]
       low ^= (values.low[old] as number) ^ (values.low[number] as number)
       high ^= (values.high[old] as number) ^ (values.high[number] as number)
     }
     const action = actionNumbers.all[transition] as number
+    // The bits above the ordinal hold the orbit, which is 1 without symmetry.
     outbox.begin(global, ordinal | (1 << ordinalBits), action, low, high, words)
     const { mailbox, at: packed } = outbox
     store.copyRow(index, mailbox, packed)

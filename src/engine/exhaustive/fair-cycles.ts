@@ -28,6 +28,7 @@ export interface FairCycles {
 export function newFairCycles<S>(steps: readonly EnabledStep<S>[]): FairCycles {
   const findCondition = newConditionFinder<S>()
   const conditions: (FairnessCondition | null)[] = []
+  /** By state: its index in the list that `indexStates` got last. It is never cleared, so each look-up verifies the index. */
   const places = new IntList()
 
   /** The fairness condition that an edge meets, or null for a step that need never happen, such as a fault. */

@@ -36,6 +36,7 @@ export function newFairGraph<S extends object>(
   { catalogue, transitions }: RowModel<S>,
   fair: readonly number[],
 ): GrowingFairGraph {
+  // Every component begins with no bits. `here` widens the layout when a value needs more.
   const store = new StateStore(newLayout(new Int32Array(catalogue.slots.length)))
   const here = new MovingRow(store, catalogue.slots)
   const overwritten = new IntList()
@@ -61,6 +62,7 @@ export function newFairGraph<S extends object>(
       here.set(slot, written.all[at + 1] as number)
     }
     const index = here.keep()
+    // The writes are undone in reverse order, so that a slot gets its first value back even if it was written twice.
     for (let at = overwritten.length - 2; at >= 0; at -= 2)
       here.set(overwritten.all[at] as number, overwritten.all[at + 1] as number)
     return index

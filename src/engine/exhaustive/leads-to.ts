@@ -131,6 +131,10 @@ function newStateTests<S extends object>(
   { name, says }: LeadsTo<S>,
   { whenever, eventually }: MemberLeadsTo<S>,
 ): { readonly isTrigger: StateTest; readonly isWaiting: StateTest } {
+  /**
+   * Memoizes a test of states, by disguising it as an invariant that is violated where the test is true. An answer of
+   * -1 is not known yet.
+   */
   function newTest(key: string, isTrue: (state: S) => boolean): StateTest {
     const broken = (state: S) => (expectBoolean(key, isTrue(state)) ? {} : null)
     const checker = newRowStateChecker([always({ name, says, broken })], catalogue, recorder)

@@ -126,6 +126,7 @@ function newEndingCheck<S extends object>(
 ): LivenessCheck<S> {
   const { all, maxStates, shouldStop, memoryLeft } = limits
   const found: UnconfirmedViolation<S>[] = []
+  // Checks the properties in one row, as if they were invariants. Its answers are the indices of the violated ones, counted from 1.
   const judge = newRowStateChecker(
     healing.map((property) => always<S>({ ...property, broken: (state) => property.broken(state) })),
     rowModel.catalogue,
@@ -173,7 +174,10 @@ function newEndingCheck<S extends object>(
     return false
   }
 
-  /** Lets the threads that have joined learn what tried runs have found. They need memory for it too, which should be seen in time. */
+  /**
+   * Lets the threads that have joined learn the answers that the tried runs have added to the memos. Their copies take memory, so this
+   * happens regularly, and the next check of the memory notices it in time.
+   */
   function share(): void {
     const { evaluations } = rowModel.transitions.memo.counts
     if (board.isAlone || evaluations < shared + shareEvery) return
@@ -221,6 +225,7 @@ function newEndingCheck<S extends object>(
     if (found.length === 0) found.push({ ...candidate, shortest: cut === null ? true : null })
   }
 
+  /** Records a violation of the property `index` from the state `global`. `shortest` is null if a shorter one may exist. */
   function report(
     index: number,
     global: number,

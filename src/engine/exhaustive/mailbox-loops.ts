@@ -52,6 +52,7 @@ export class MailboxLoops<S extends object> implements SearchLoops {
     if (ownerOf(high, board.threads) !== me) return false
     const words = new Int32Array(Math.max(1, this.store.layout.words))
     pack(this.store.layout, row, words, 0)
+    // The initial state has no parent, for which `noState` stands.
     this.store.add(words, 0, low, high, noState, 0)
     this.stateNumbers.add(0)
     return true
@@ -74,6 +75,7 @@ export class MailboxLoops<S extends object> implements SearchLoops {
     for (; this.#next < this.store.count; this.#next += 1) {
       const global = this.stateNumbers.globalOf(this.#next)
       if (global >= end) break
+      // Only the last state of each interval asks whether the search should stop.
       const goesOn = this.#next % stopCheckInterval < stopCheckInterval - 1 || !isStopping()
       if (goesOn && this.#expander.expand(this.#next, global)) continue
       done = global
@@ -137,6 +139,7 @@ export class MailboxLoops<S extends object> implements SearchLoops {
     if (!this.#outbox.hasRoomFor(1, layout)) return false
     rowModel.hash(row)
     const { low, high } = rowModel.hashes
+    // A saved state has no action, so the word for the action carries its number.
     this.#outbox.begin(parent, ordinal, global, low, high, layout.words)
     pack(layout, row, this.#outbox.mailbox, this.#outbox.at)
     return true

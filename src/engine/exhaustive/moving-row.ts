@@ -68,6 +68,7 @@ export class MovingRow {
   /** Adds the state to the store unless it is known, and returns its index. */
   keep(): number {
     const store = this.#store
+    // The last two arguments are the parent and the ordinal, which this graph does not use.
     const isNew = store.add(this.#packed, 0, this.#low, this.#high, 0, 0)
     return isNew ? store.count - 1 : store.indexOf(this.#packed, 0, this.#low)
   }

@@ -32,6 +32,7 @@ export function withoutOutsideStates<S extends object>(
   let level = { depth: 1, start: 0 }
   let row: Int32Array | undefined
   for (const state of readStates(thread, board, 0, searched.distinct)) {
+    // States come in breadth-first order, so the first one whose parent is on the present level begins the next level.
     if (state.global > 0 && state.parent >= level.start) level = { depth: level.depth + 1, start: state.global }
     row = thread.rowOf(state, row)
     if ((constraint.bypass ?? constraint).lookUp(row) === 0) depth = level.depth

@@ -88,6 +88,7 @@ export class StateReceiver<S extends object> {
     const { threads, mailboxes, filled } = this.#board
     const taken = this.#board.taken[this.#me] as Int32Array
     let best = -1
+    // A state wins if it does not come after the best one so far. No ordinal is -1, so at first only parents below the limit win.
     let parent = limit
     let ordinal = -1
     for (let sender = 0; sender < threads; sender += 1) {
@@ -108,6 +109,7 @@ export class StateReceiver<S extends object> {
   load(stateNumbers: StateNumbers): void {
     updateMailboxes(this.#board, this.#me)
     const { mailboxes, filled, taken } = this.#board
+    // Only the first thread sends saved states, so this reads the mailbox from sender 0.
     const mailbox = mailboxes[this.#me] as Int32Array
     const end = (filled[0] as Int32Array)[this.#me] as number
     const size = head.words + this.#store.layout.words

@@ -66,5 +66,6 @@ export function newRecordedGraph<S extends object>(
     return found
   }
 
+  // `count` serves the progress report and the limit on states. So it counts the visits so far, and not all states of the log.
   return { edges, row: rowOf, count: () => Math.min(visits, log.stateCount), bytes: () => log.bytes() }
 }

@@ -18,6 +18,7 @@ const verifiedStepsMax = 200_000
 /** A wrong symmetry can show in a few states only. So a model with up to so many steps without it is compared completely. */
 const unreducedStepsMax = 15_000
 
+/** The steps to compare. `isReduced` says that symmetry was used, and `unreduced` estimates the steps of the search without it. */
 function sampleStepsOf({ generated, distinct, represented }: BreadthFirstResult, isReduced: boolean): number {
   const unreduced = (generated * represented) / distinct
   return Math.max(sampleStepsFor(generated), isReduced && unreduced <= unreducedStepsMax ? 2 * unreduced : 0)
@@ -43,7 +44,8 @@ export function confirmWithSample<S extends object>(
   const { all, verify, shouldStop } = options
   const depth = searched.expanded < searched.distinct ? searched.depth : options.depth
   const isComplete = searched.bounds.every(({ bound }) => bound === "depth")
-  // After a stop, the sample is still worth its time: it may show that the states so far were wrong.
+  // Without `verify`, a search that a limit or a stop has cut short takes its sample without `shouldStop`. The sample is still worth
+  // its time, because it may show that the states so far were wrong.
   const size = {
     steps: verify ? verifiedStepsMax : sampleStepsOf(searched, canon !== undefined),
     ...((verify || isComplete) && { shouldStop }),

@@ -29,6 +29,7 @@ import { countPermutations, listPermutations } from "./parts/symmetry.ts"
 const itemsMin = 4
 /** Each item is in every row. With more than so many in all sets, a search begins again and keeps them whole. */
 const itemsMax = 1_024
+/** `watchItems` allows so many evaluations beyond its limit for each state, because at the start of a search nearly everything is new. */
 const spareEvaluations = 5_000
 /** With fewer permutations, a set that the actions read whole is quicker to rename than to split. */
 const permutationsMin = 6
@@ -96,6 +97,7 @@ export function watchItems<S extends object>(
   let isWatching = true
   let isOver = false
   catalogue.onChange(({ split, slot }, what) => {
+    // A selection, which has slot -1, is told of the same new item as its set. Only the set counts it.
     if (!isWatching || split !== byItem || slot < 0 || what !== "component") return
     items += 1
     isOver ||=
@@ -132,6 +134,7 @@ function canRenameItems<S>(
   if (whole === undefined) return true
   const permutations = listPermutations(symmetries)
   function isAlike(items: unknown, at: number): boolean {
+    // The first list gets permutation 0, which changes nothing. The others get the permutations from the last one backwards.
     const renaming = renamingOf(symmetries, key, permutations.at(-(at % permutations.length)) ?? [])
     const counts: Record<string, number> = {}
     for (const name of (items as readonly unknown[]).map((item) => String(renameItem(renaming, item))))
@@ -195,6 +198,7 @@ export function divideChoices<S extends object>(
 ): ChoiceBounds {
   const { enabledSteps, recorder } = newRowModel(model, [], { splits })
   function usesWhere(action: string): boolean {
+    // Lists the action's steps in the initial state. A call of `where` then shows as a listed selection, which is a place with slot -1.
     enabledSteps[model.actions.findIndex(({ name }) => name === action)]?.find(new Int32Array(0))
     return [...recorder.listed].some(({ split, slot }) => split === byItem && slot < 0)
   }

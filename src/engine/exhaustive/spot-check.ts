@@ -32,6 +32,7 @@ export function spotCheck<S extends object>(
     )
   const read = (global: number) =>
     [...readStates(thread, board, global, global + 1)].map((sent) => ({ ...sent, row: thread.rowOf(sent) }))
+  // A component that the saved search lacks may have only the number 0.
   const hasKnownValues = (row: Int32Array): boolean =>
     row.every((value, slot) => value < (components[slot]?.values.length ?? 1))
 
@@ -48,7 +49,8 @@ export function spotCheck<S extends object>(
     .flatMap((global) => read(global).flatMap(({ row }) => successors(row)))
   if (!numbers.every((global) => global === 0 || isReached(global)) || !next.every(hasKnownValues))
     throw modelChangedError()
-  // Adding a known state changes nothing. So if the count grows, one of the successors was not among the saved states.
+  // Adding a known state changes nothing. So if the count grows, one of the successors was not among the saved states. The number, the
+  // parent and the ordinal do not matter here, because a new state ends the search with an error.
   const loader = newStateLoader(thread, board)
   for (const row of next) loader.add(distinct, 0, 0, row)
   loader.end()

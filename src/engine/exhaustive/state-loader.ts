@@ -24,6 +24,7 @@ export function newStateLoader<S extends object>(thread: SearchThread<S>, board:
   mailboxes.makeRoom()
   return {
     add(global, parent, ordinal, row) {
+      // The 0 is the number of expanded states. The caller sets the real one with `resumeAt` after the last state.
       if (thread.kernel?.store.hasRoomFor(1) === false) leaveKernel(thread, board, 0)
       if (thread.kernel !== undefined) thread.kernel.add(parent, ordinal, row)
       else while (!mailboxes.sendLoaded(global, parent, ordinal, row)) end()

@@ -46,6 +46,7 @@ export class SearchThread<S extends object> {
     if (!this.loops.begin(row)) return
     if (!isRoot(rowModel.model.initial)) report.addToSum("represented", orbit)
     report.set("states", 1)
+    // A finding in the initial state has the parent -1.
     report.checkState(rowModel, row, -1, 0)
   }
 

@@ -77,6 +77,7 @@ export class RoundBatches {
   }
 
   finish(batch: number, from: number, to: number, reached: number): void {
+    // The words of a batch, in the order of `field`. The first record holds the `control` words, so batch n has record n + 1.
     this.#words.set([0, from, to, reached, this.#me, 0], (batch + 1) * batchWords)
     if (reached < this.startOf(batch + 1)) this.close()
   }
@@ -111,6 +112,7 @@ export class RoundBatches {
         work(batch, this.get(batch, "from"), this.get(batch, "to"))
     }
     for (let batch = 0; batch < this.count; batch += 1) if (this.get(batch, "owner") === this.#me) claim(batch)
+    // The owners go through their batches from the first, so a thread that helps them begins with the last.
     for (let batch = this.count - 1; batch >= 0; batch -= 1) claim(batch)
   }
 

@@ -35,6 +35,7 @@ export class KernelComponents {
 
   /** Writes a layout with room for so many components. The one before stays valid, so that rows can be converted. */
   setLayout({ used, word, shift, most, words }: RowLayout, capacity: number): void {
+    // Two arenas take turns, so this overwrites the layout before the last one.
     this.#arenas.reverse()
     const [arena] = this.#arenas
     arena.clear()
@@ -48,6 +49,7 @@ export class KernelComponents {
     for (const [slot, { address }] of this.#hashes.entries())
       this.#memory.set(this.#addressOf(slot), hashesField, address)
     const offsets = arena.put(used.map((slot) => slot * 4))
+    // A `Layout` record: the components, the start and the end of the offsets of those that have bits, and the bytes of a packed row.
     this.layout = arena.put([this.#components, offsets, offsets + used.length * 4, words * 4])
   }
 

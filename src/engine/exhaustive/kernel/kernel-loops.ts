@@ -62,12 +62,14 @@ export class KernelLoops<S extends object> implements SearchLoops {
     const { store } = this
     const from = this.#single.successor
     const to = from + (successor.words + layout.words) * 4
+    // Makes room for one successor, as thread 0 of 1, which has nobody to wait for.
     store.grow(1, 0, 1, () => {})
     store.reserve(1)
     rowModel.hash(row)
     memory.write(from, [rowModel.hashes.low, rowModel.hashes.high, parent, ordinal])
     pack(layout, row, memory.words, from / 4 + successor.words)
     const end = exports.addInOrder(store.address, components.layout, from, to, this.#single.tally, to, store.count)
+    // The kernel lists the new states from the address `to` on. An empty list means that the state was known.
     if (end >>> 0 === to) return
     store.count += 1
     report.set("states", store.count)

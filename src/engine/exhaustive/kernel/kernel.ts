@@ -76,6 +76,7 @@ export class Kernel<S extends object> {
       allocate: (memo, bytes) => mirrorOf(memo).tables.take(bytes / 4),
       imageOf: (permutation, position, value) =>
         this.#learned((this.#permutations as KernelPermutations).imageOf(permutation, position, value)),
+      // An answer is the index of a property in its memo, from 1. The board numbers the step properties after the invariants.
       report: (memo, answer, parent, ordinal) =>
         report.reportFinding((memo === memos.stepChecker ? invariants.length : 0) + answer - 1, parent, ordinal),
     })
@@ -129,6 +130,8 @@ export class Kernel<S extends object> {
     const { catalogue, stepProperties, transitions } = this.#rowModel
     const group = this.#permutations?.write() ?? 0
     const capacity = 2 ** Math.ceil(Math.log2(catalogue.slots.length + 1))
+    // `group` is the address of the permutations, or 0 without symmetry. They cover only the present components, so with symmetry every
+    // new component needs a rebuild.
     this.#slotsMax = group === 0 ? capacity : catalogue.slots.length
     this.#rows.clear()
     this.row = this.memory.view(this.#rows.take(capacity), capacity)

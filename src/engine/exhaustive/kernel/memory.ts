@@ -39,6 +39,7 @@ export class PagedMemory {
   refresh(): void {
     const wanted = this.bytes() / pageBytes + sparePages
     if (wanted * pageBytes <= this.words.byteLength) return
+    // Growing by 0 pages returns the present number of pages. If they are too few, the memory grows by at least half, up to its limit.
     const present = this.shared.grow(0)
     try {
       if (present < wanted) this.shared.grow(Math.max(wanted, Math.min(pagesMax, present + (present >> 1))) - present)

@@ -36,6 +36,8 @@ export class KernelPermutations {
           move.source,
           this.#canon.sourceOf(permutation + 1, slot) * 4,
         )
+    // A `Group` record: the numbers of permutations and of components, the offsets of those components, the moves, and
+    // room for one image.
     return arena.put([
       count,
       order.length,
@@ -48,6 +50,7 @@ export class KernelPermutations {
   /** Finds the image of a value, and adds it to the kernel's table. */
   imageOf(permutation: number, position: number, value: number): number {
     const memory = this.#memory
+    // The kernel leaves out the canon's permutation 0, which changes nothing, so its numbers are lower by 1.
     const image = this.#canon.imageAt(permutation + 1, this.#order[position] as number, value)
     const address = this.#moveOf(permutation, position)
     const length = memory.get(address, move.length)
@@ -55,6 +58,7 @@ export class KernelPermutations {
       memory.set(address, move.images, this.#arena.extend(memory.get(address, move.images), length, value * 2 + 4))
       memory.set(address, move.length, value * 2 + 4)
     }
+    // The table stores the image plus 1, because 0 means that it is not known.
     memory.set(memory.get(address, move.images), value, image + 1)
     return image
   }

@@ -28,6 +28,8 @@ export function newSharedKernel(threads: number, bytesMax: number = kernelBytesM
   const shared = bytesMax > 0 ? newKernelMemory() : undefined
   if (shared === undefined) return undefined
   const memory = new PagedMemory(shared)
+  // The lists of pages for the hash table, the rows and the links. In `Store`, the size of the table and a flag follow
+  // them, both 0 at first.
   const lists = [pagesMax, rowPagesMax, pagesMax].map((pages) => memory.take(pages * 4))
   return {
     memory: shared,

@@ -1,9 +1,9 @@
 // Numbers that the kernel and the TypeScript around it must agree on. Both compilers read this file.
 
 export const pageBytes = 65536
-/** A link has four bytes for the parent and two for the ordinal. */
+/** A link leads from a state to its parent. It has four bytes for the parent and two for the ordinal, so a page holds 65536 / 6. */
 export const linksPerPage = 10922
-/** Each batch has a cache line of its own. */
+/** The record of a batch has 16 words, so that it has a cache line of its own. */
 export const batchWords = 16
 /** States that the kernel looks up together. */
 export const blockStates = 64

@@ -40,7 +40,7 @@ export class StateTable<S extends object> {
   #columns = { address: 0, words: 0 }
   readonly #free: number[] = []
   readonly #lengths: Record<List, number> = { table: 0, rows: 0, links: 0 }
-  /** The rows before this one, and their pages before that one, were dropped. */
+  /** With fingerprints: the first row, and the first page of rows, that were not dropped. */
   #firstRow = 0
   #firstPage = 0
 
@@ -60,6 +60,7 @@ export class StateTable<S extends object> {
     return this.#memory.get(this.address, field.usesFingerprints) === 0 ? "rows" : "fingerprints"
   }
 
+  /** Reads the link of a state. A page of links has all parents first, and then the ordinals, two in a word. */
   originOf(state: number): Pick<SentState, "parent" | "ordinal"> {
     const page = this.#pageOf("links", Math.floor(state / linksPerPage))
     const at = state % linksPerPage
@@ -100,6 +101,7 @@ export class StateTable<S extends object> {
   relayout(layout: RowLayout): void {
     const old = this.#kernel.setLayout(layout)
     const { exports, components, lasting } = this.#kernel
+    // The rows before `#firstRow` were dropped, so the list skips their pages in the new layout too.
     this.#lengths.rows = Math.max(this.#lengths.rows, Math.floor(this.#firstRow / rowsPerPage(layout)))
     this.reserve(0)
     const words = 2 * layout.words * repackedAtOnce

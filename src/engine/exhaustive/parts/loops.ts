@@ -85,6 +85,7 @@ export function checkDeadlock<S extends object>(
   global: number,
 ): void {
   const { deadlock, invariants, stepProperties } = rowModel
+  // Deadlock has the number after all other properties. The ordinal -1 says that the state itself is the finding, and no transition.
   if (deadlock !== undefined && !isTerminal(deadlock, rowModel.stateOf(row)))
     report.reportFinding(invariants.length + stepProperties.length, global, -1)
 }

@@ -18,9 +18,10 @@ type RenamingKind = "whole" | "entry" | "value"
 export type KeyRenaming = { readonly [K in RenamingKind]?: (value: unknown) => unknown }
 
 /**
- * Combines the renamings that the symmetries give for a key. A function also renames the members of other symmetries, with two
- * exceptions: one that has a function of the same kind, or its members would be renamed twice, and one that shares a member with it,
- * as nodes 1 to 3 and values 1 to 2 do.
+ * Combines the renamings that the symmetries give for a key. The empty permutation changes nothing, and serves to ask which functions
+ * exist. The function of one symmetry also renames the members of another symmetry, with two exceptions. If the other has its own
+ * function of that kind, its members would be renamed twice. If it shares a member with some symmetry, as nodes 1 to 3 and values 1 to
+ * 2 do, that member would be ambiguous.
  */
 export function renamingOf<S>(
   symmetries: readonly Symmetry<S>[],
@@ -105,6 +106,7 @@ export function fitSplitsTo<S>(symmetries: readonly Symmetry<S>[], splits: Split
       return names.every((name) => Object.hasOwn(split.parts, String(entry(name))))
     }
     if (!permutations.every(keepsNames)) return 0
+    // All entries get the split of the first one. A `value` function needs each entry whole, so with one they all get 0.
     const [first = 0] = value === undefined ? Object.values(split.parts) : []
     return { ...split, parts: Object.fromEntries(names.map((name) => [name, first])) }
   }

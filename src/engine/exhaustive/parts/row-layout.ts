@@ -41,7 +41,7 @@ export function newLayout(widths: ArrayLike<number>): RowLayout {
   return { words: filled.length, used: Int32Array.from(used), word, shift, most }
 }
 
-/** The bits for a component with so many values, and for some more. */
+/** The bits for a component with so many values, and for a quarter more. */
 const widthFor = (values: number): number =>
   values <= 1 ? 0 : Math.min(31, Math.ceil(Math.log2(values + (values >> 2))))
 

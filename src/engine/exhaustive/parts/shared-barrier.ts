@@ -80,6 +80,8 @@ export function newBarrier({ meeting }: BarrierMemory, threads: number, shouldSt
       for (let spin = 0; spin < spinsMax; spin += 1) if (Atomics.load(state, field.meetings) !== met) return
       while (Atomics.load(state, field.meetings) === met) {
         checkOthers()
+        // Only the first thread has `shouldStop`. If the threads have never met, some have not started yet, and it does
+        // not wait for them.
         if (shouldStop !== undefined && isStopping() && met === 0) throw new StoppedAtStart()
         Atomics.wait(state, field.meetings, met, sleepMs)
       }

@@ -140,6 +140,7 @@ export function allocateBoard(
 ): SharedBoard {
   const list = (count: number, first: number, most?: number) =>
     Array.from({ length: count }, () => allocate(first, most))
+  // Two words for each state that the mailboxes from all threads can hold. A state takes at least `head.words` there.
   const freshWords = Math.ceil(lastWords / head.words) * 2 * threads
   const board: SharedBoard = {
     threads,

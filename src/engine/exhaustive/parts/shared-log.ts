@@ -27,6 +27,7 @@ export function openSharedLog(words: Int32Array, onWait: () => void = () => {}):
     exclusively(work) {
       while (Atomics.compareExchange(memory, lockAt, 0, 1) !== 0) {
         onWait()
+        // Sleeps while the lock is 1, for at most a millisecond.
         Atomics.wait(memory, lockAt, 1, 1)
       }
       try {

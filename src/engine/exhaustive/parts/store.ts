@@ -174,7 +174,7 @@ export class StateStore {
     this.#firstRow = Math.max(this.#firstRow, chunks << chunkBits)
   }
 
-  /** Bytes in use. */
+  /** Bytes in use. Besides its row, a state has 6: four for its parent, and two for the ordinal. */
   bytes(): number {
     const rows = this.#rows.reduce((sum, chunk) => sum + (chunk?.byteLength ?? 0), 0)
     return rows + this.#parents.length * chunkStates * 6 + this.#table.byteLength

@@ -56,7 +56,8 @@ export function compareRow<S extends object>(
     if (!sameData(next.state, stateOf(next.row))) throw stepError(step, "does different things in equal states")
     for (const [index, property] of stepProperties.entries()) {
       const isInRows = transition.findings.includes(index)
-      // With `components`, `before.peers === after.peers` is a shortcut that rows never take. Only a missed violation matters then.
+      // With `components`, a property gets views, for which `before.peers === after.peers` is never true. So rows may rightly differ
+      // from plain states here, and only a violation that the rows have missed is an error.
       if (model.components !== undefined && (isInRows || property.kind === "sometimes")) continue
       if (isViolatedOrReached(property, state, next.state, step) !== isInRows)
         throw mismatchError(`property ${property.name} gives different results for equal steps of ${step.action}`, next)

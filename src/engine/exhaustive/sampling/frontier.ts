@@ -73,7 +73,10 @@ export class SampleFrontier<S extends object> {
     this.count += 1
   }
 
-  /** An object is a constant if two runs of an effect put it in the state, and did not just move it there. */
+  /**
+   * An object is a constant if two runs of an effect put it in the state, and did not just move it there. Canonical objects, such as
+   * the items of a set, do not count, because it is the engine that shares them.
+   */
   #findConstants(before: unknown, once: unknown, again: unknown, state: S): void {
     if (once === before || !isObject(once) || !isObject(again)) return
     if (once !== again)

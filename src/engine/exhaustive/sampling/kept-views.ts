@@ -1,5 +1,5 @@
-// A model with `components` gets the same views in every state. Code that remembers an answer by such a view, as with a WeakMap,
-// gives that answer in other states too. It shows in that it reads less of a view that it has met before than of a new one.
+// A model with `components` gets the same views in every state. Code that remembers an answer by such a view, as with a WeakMap, gives
+// that answer in other states too. Such code can be detected, because it reads less of a view that it has met before than of a new one.
 
 import { QuorateError } from "../../../support/errors.ts"
 import type { ComponentValues } from "../../memo/catalogue.ts"
@@ -29,6 +29,7 @@ export function newKeptViewCheck<S extends object>(
   ]
 
   const recorder = newReadRecorder(new ViewLender(true))
+  // The usual recorder lists each slot once. This one lists every read, so that a skipped read shows.
   recorder.recordRead = (slot) => recorder.read.push(slot)
   const view = newRowView(catalogue, recorder, oneState)
 

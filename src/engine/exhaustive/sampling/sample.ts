@@ -20,13 +20,18 @@ import { SampleFrontier } from "./frontier.ts"
 import { newKeptViewCheck } from "./kept-views.ts"
 import { listStateTests, newOutcomeFinder } from "./row-outcome.ts"
 
-/** The sample has one step for so many of the check. Such a step costs about a hundred times as much. */
+/**
+ * The sample compares one step for so many steps that the check has taken. Comparing a step costs about a hundred
+ * times as much as taking it.
+ */
 const share = 5_000
-/** Takes about a tenth of a second. */
+/** The fewest steps of a sample. They take about a tenth of a second. */
 const stepsMin = 600
-/** A sample that has most of the states that it has seen goes on to this size, because it may then get all. */
+/**
+ * A sample that has compared most of the states that it has found continues up to so many steps, because it may then cover all states.
+ */
 const stepsToFinish = 1_500
-/** However many steps its states have, a sample has so many states, if the model has. */
+/** A sample has at least so many states, however many steps they have, unless the model has fewer. */
 const statesMin = 10
 /** One in so many of its first states is also checked for kept views, which runs the code four times. */
 const keptViews = { every: 8, among: 40 } as const
@@ -77,7 +82,7 @@ export function compareSample<S extends object>(
   return { states: Math.max(0, frontier.distinctTaken - countRoots(model)), isWhole: compared === frontier.count }
 }
 
-/** The same after random runs. If they found a violation, which replays anyway, only its choices are checked. */
+/** Compares a sample after random runs. If they found a violation, which replays anyway, only its choices are checked. */
 export function compareSampleOfRuns<S extends object>(
   model: Model<S>,
   properties: readonly Property<S>[],
@@ -87,7 +92,7 @@ export function compareSampleOfRuns<S extends object>(
   else if (steps > 0) {
     const judged = excuseOutside(model, properties)
     const rowModel = newRowModel(withoutUnbudgetedActions(stopOutside(model)), judged)
-    // The runs may have ended at a step that only the rows lack.
+    // The sample goes one state deeper than the runs, because they may have ended early at a step that the rows wrongly lack.
     compareSample(rowModel, judged, undefined, { steps: sampleStepsFor(steps), depth: depth + 1 })
   }
 }

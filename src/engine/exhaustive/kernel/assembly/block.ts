@@ -12,7 +12,7 @@ import { componentAt, hashOf, Layout } from "./rows"
 const wordsEnd: usize = blockStates * 4
 const isWideAt: usize = wordsEnd + blockStates
 
-/** The column of the component that has this offset in a row. */
+/** The column of the component that has this offset in a row. The offset is 4 times the slot, so the product is in bytes. */
 export function columnAt(columns: usize, offset: usize): usize {
   return columns + offset * columnWords
 }
@@ -118,6 +118,7 @@ export function hashColumns(layout: Layout, columns: usize, count: i32, hashes: 
     const column = columnAt(columns, load<usize>(used))
     const component = componentAt(components, load<usize>(used))
     const varies = mayVary(column)
+    // Without a jump: a column with one value adds its hash to `common`, and only another column moves the end of the list.
     common ^= hashOf(component, load<u32>(column)) * u64(!varies)
     store<usize>(end, column)
     store<usize>(end, component.hashes, 4)

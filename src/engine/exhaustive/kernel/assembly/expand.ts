@@ -134,7 +134,10 @@ function writeAll(space: Workspace, answers: usize, wanted: u64, first: i32): bo
   return changetype<usize>(space.group) === 0 || canoniseAll(space, load<usize>(space.successors))
 }
 
-/** A transition flips the same bits of row and hash in all states in which it overwrites the same values. */
+/**
+ * Writes the successors of some states by one transition. It flips the same bits of row and hash in all states in which it overwrites
+ * the same values, so the states are handled in such groups (`alike`). Returns false where a number does not fit.
+ */
 function write(space: Workspace, transition: Transition, states: u64, first: i32): bool {
   const bytes = space.layout.bytes
   const components = space.layout.components

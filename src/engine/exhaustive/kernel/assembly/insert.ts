@@ -25,6 +25,7 @@ class Tally {
  */
 function fetchLines(states: Store, from: usize, to: usize, size: usize, tally: Tally): void {
   let touched: u32 = 0
+  // The first word of a successor is the lower half of its hash.
   for (let at = from; at < to; at += size) changetype<Successor>(at).entry = lineFor(states, load<u32>(at))
   for (let at = from; at < to; at += size) touched |= load<u32>(changetype<Successor>(at).entry)
   tally.touched = touched
@@ -141,6 +142,8 @@ export function listFresh(layout: Layout, from: usize, to: usize, list: usize): 
     end += usize(entry !== 0) << 2
     touched |= load<u32>(entry)
   }
+  // The entries were read only to fetch them into the cache for `commit`. Storing the result keeps the compiler from
+  // removing the reads.
   store<u32>(end, touched)
   return end
 }

@@ -28,6 +28,7 @@ export function judge(space: Workspace, list: usize, listEnd: usize): void {
   }
 }
 
+/** The column of a component after the step. Slot s is at position 2s + 2, which in bytes is twice its offset plus 8. */
 function columnAfter(space: Workspace, offset: usize): usize {
   return columnAt(space.both, offset * 2 + 8)
 }

@@ -25,7 +25,7 @@ export class Layout {
   bytes: usize
 }
 
-/** The component that has this offset in a row. */
+/** The component that has this offset in a row. A `Component` has 16 bytes, which is 4 times as many as a slot. */
 export function componentAt(components: usize, offset: usize): Component {
   return changetype<Component>(components + (offset << 2))
 }

@@ -14,13 +14,18 @@ import { packedRow, pageOf, Store, setLink } from "./store"
 import { rowOf, Successor } from "./successor"
 
 export const pending: u32 = 1
+/** The offset of the last entry in a page, which is also the mask for the offset of any entry. */
 const inPage: usize = pageBytes - 8
 
+/** The address of the cache line in which the search for a hash begins. */
 export function lineFor(states: Store, low: u32): usize {
   return pageOf(states.table, low & (states.tablePages - 1)) + (usize(low >> 22) << 6)
 }
 
-/** The first entry of a line that is empty or has a tag, or else its last one. Other threads can only fill empty entries meanwhile. */
+/**
+ * The first entry of a line that is empty or has a tag, or else its last one. A tag is the lower half of a hash with the bit `pending`
+ * set, so the tag 0 finds only empty entries. Other threads can only fill empty entries meanwhile.
+ */
 export function firstCandidate(line: usize, tag: u32): usize {
   const wanted = i64x2.splat(tag)
   const flags = i64x2.splat(pending)
@@ -29,6 +34,7 @@ export function firstCandidate(line: usize, tag: u32): usize {
   const third = i32x4.eq(v128.or(v128.load(line, 32), flags), wanted)
   const fourth = i32x4.eq(v128.or(v128.load(line, 48), flags), wanted)
   const halves = i8x16.narrow_i16x8_s(i16x8.narrow_i32x4_s(first, second), i16x8.narrow_i32x4_s(third, fourth))
+  // The mask has two bits for each entry: its lower half equals the tag, and its upper half is 0. 0x8000 stands for the last entry.
   return line + ((ctz(i8x16.bitmask(halves) | 0x8000) >> 1) << 3)
 }
 
@@ -72,6 +78,7 @@ export function split(states: Store, index: u32, pages: u32, spare: usize): void
   }
   for (let at = spare; at < end; at += 8) {
     const low = load<u32>(at)
+    // The hash bit that the doubling adds chooses between the page and its twin.
     let entry = firstCandidate(page + (twin - page) * usize((low & pages) !== 0) + (usize(low >> 22) << 6), 0)
     while (load<u64>(entry) !== 0) entry = nextEntry(entry)
     store<u64>(entry, load<u64>(at))

@@ -46,6 +46,7 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: RowQue
    */
   let isStale = false
   let stack: Int32Array = new Int32Array(64)
+  /** Drops all bundles. Bundle 0 and the results 0 and 1 have special meanings, so placeholders take these indices. */
   function clear(): void {
     table.clear()
     table.add(0)
@@ -78,7 +79,7 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: RowQue
     return true
   }
 
-  /** The same, but runs the query if necessary. That can make all nodes stale. */
+  /** Like `takeBranch`, but runs the query if the branch is missing. That can remove trees, and so set `isStale`. */
   function findBranch(query: number, node: number, number: number, row: Int32Array): void {
     if (takeBranch(query, node, number)) return
     recall(query)
@@ -105,6 +106,7 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: RowQue
     results.add(0)
     for (let bundle = takeBundle(); bundle !== 0; bundle = takeBundle()) results.add(bundle)
     results.all[bundlesAt] = results.length - bundlesAt - 1
+    // A result without answers and with one bundle is not stored in `results`. It is the negative number of that bundle.
     if (results.all[result] !== 0 || results.all[bundlesAt] !== 1) return result
     results.length = result
     return -(results.all[bundlesAt + 1] as number)
@@ -194,6 +196,7 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: RowQue
 
   /** Looks up the component that a bundle reads. */
   function resultFor(bundle: number, row: Int32Array): number {
+    // A row can be shorter than this position. `| 0` then turns undefined into the number 0.
     const number = (row[table.positionOf(bundle)] as number) | 0
     const result = table.get(bundle, number)
     return result === 0 ? resolve(bundle, number, row) : result
@@ -205,7 +208,10 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: RowQue
     return !isStale
   }
 
-  /** The kernel keeps the result, so the table here does not. */
+  /**
+   * Like `visit`, from the one number that the bundle reads. Returns false if a query would have to run. The kernel keeps the result,
+   * so the table here does not.
+   */
   function visitKnown(bundle: number, number: number): boolean {
     if (isStale) return false
     remaining.length = 0

@@ -86,9 +86,11 @@ export function newRowStepChecker<S extends object>(
       const property = properties[query] as AlwaysNext<S> | Sometimes<S>
       return !retired.has(query) && isFinding(property, step) ? query + 1 : 0
     },
+    // Slot s is at the positions 2s + 1 (before the step) and 2s + 2 (after it).
     slotOf: (position) => (position === stepAt ? -1 : (position - 1) >> 1),
     codec: {
       ...plainAnswers,
+      // Only the steps numbered below `fixed` have the same number in all threads.
       isPortable: (position, number) => position !== stepAt || number < fixed,
       isRetired: (query) => retired.has(query),
     },
@@ -106,8 +108,9 @@ export function newRowStepChecker<S extends object>(
 type StepTest<S> = (property: AlwaysNext<S> | Sometimes<S>, step: Step) => boolean
 
 /**
- * `before.log === after.log` is a usual test for "unchanged", but two views are never the same. So unless the author has asked for
- * the splits, a property that reads both states gets each key as a plain value.
+ * Returns a function that runs a step property or a goal on the recorder's row. `before.log === after.log` is a usual test for
+ * "unchanged", but two views are never the same object. So unless the model declares `components`, a property that reads both states
+ * gets each key as a plain value.
  */
 export function newStepTest<S extends object>(catalogue: ComponentCatalogue<S>, recorder: ReadRecorder): StepTest<S> {
   const after = newRowView(catalogue, recorder, afterAt)
@@ -120,6 +123,7 @@ export function newStepTest<S extends object>(catalogue: ComponentCatalogue<S>, 
   function newPlainView(positions: RowPositions): () => S {
     const reader = new RowReader(catalogue, recorder, positions)
     const getters = Array.from(catalogue.top, ([key, place]) => () => {
+      // The engine itself reads `rootKey` before every property, so that read does not count.
       hasReadBefore ||= positions === beforeAt && key !== rootKey
       return reader.valueAt(place, build)
     })

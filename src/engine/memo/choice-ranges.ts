@@ -19,7 +19,7 @@ export function listRanges(bounds: readonly Rank[]): readonly ((choice: unknown)
   return Array.from({ length: bounds.length + 1 }, (_, at) => {
     const [from, to] = [bounds[at - 1], bounds[at]]
     return (choice) => {
-      // It has no rank, and is rejected if it is enabled.
+      // A choice that is not plain data has no rank. The first range takes it, so that it is reported as an error if it is enabled.
       if (!canonicalFormOf(choice).isPlain) return at === 0
       const rank = rankOf(choice)
       return (from === undefined || compareRanks(from, rank) <= 0) && (to === undefined || compareRanks(rank, to) < 0)

@@ -4,7 +4,7 @@
 import { IntList } from "./int-list.ts"
 import { PairMap } from "./pair-map.ts"
 
-/** A node is the position that it reads, and the number of its first branch. That branch follows directly. */
+/** A node has two words: the position that it reads, and the number for which its first branch is taken. That branch follows directly. */
 const nodeWords = 2
 /** In place of the index of a node. */
 export const missingNode = 0

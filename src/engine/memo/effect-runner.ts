@@ -61,6 +61,7 @@ export function newEffectRunner<S extends object>(
       enumerable: true,
       get: () => {
         checkOpen(scope)
+        // The effect may have assigned a frozen value to this key. `thaw` makes a draft of that, so that the effect can change it.
         if (key.scope === scope) return touch(key, thaw(scope, key.value))
         const value = draftAt(reader, scope, place)
         key.readIn = scope
@@ -88,6 +89,7 @@ export function newEffectRunner<S extends object>(
   function write(place: StatePlace, value: unknown): void {
     const backing = isObject(value) ? backingOf(value) : undefined
     if (backing instanceof DraftNode) {
+      // The draft of a whole component has no parent, and its `name` is the slot from which it was read.
       const isUnchanged = !backing.isModified && backing.parent === null && backing.name === place.slot
       if (isUnchanged) return
       if (place.split === 0) writes.push(place.slot, catalogue.numberOf(place.slot, finish(backing)))

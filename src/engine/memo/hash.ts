@@ -98,7 +98,10 @@ export function newHasher(): (value: unknown) => ValueHash {
   /** The result of the last call of `hashValue`. */
   let low = 0
   let high = 0
-  /** A whole component is seldom hashed again. */
+  /**
+   * The value that the caller has passed, as opposed to its parts. It is a whole component, which is seldom hashed
+   * again, so its hash is not remembered.
+   */
   let root: unknown
   /** The last components that were large arrays. The next one often differs from one of them by an item or two. */
   const recents: HashedList[] = []
@@ -145,6 +148,10 @@ export function newHasher(): (value: unknown) => ValueHash {
     if (length >= largeFrom) remember(items)
   }
 
+  /**
+   * Gives the result of `hashItems`. It finds a recent list that has the same middle item, and reuses the hashes of
+   * the items that both share.
+   */
   function hashLikeRecent(items: readonly unknown[]): void {
     const middle = items.length >> 1
     const like = recents.findIndex((one) => findNear(one.items, items[middle], middle) >= 0)
@@ -176,6 +183,7 @@ export function newHasher(): (value: unknown) => ValueHash {
       count += 1
       key = hashNextName(key, name)
       hashValue(record[name])
+      // The hashes of the entries are added, so that their order does not matter.
       ofLow = (ofLow + combineLow(key.low, low)) | 0
       ofHigh = (ofHigh + combineHigh(key.high, high)) | 0
     }
@@ -185,6 +193,7 @@ export function newHasher(): (value: unknown) => ValueHash {
   }
 
   return (value) => {
+    // The markers `absent` and `splitUp` are symbols.
     if (typeof value === "symbol") return hashText(String(value))
     root = value
     hashValue(value)

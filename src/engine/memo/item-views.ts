@@ -59,6 +59,7 @@ export function newItemsView(reader: RowReader, place: StatePlace): readonly unk
   const store = new RowItems(reader, place)
   const build = newValueBuilder()
   let all: unknown[] = []
+  // The recording in which `all` was read. Each run of a query is a new recording, and must read the items again to record them.
   let readIn = -1
   function readAll(): unknown[] {
     if (readIn !== reader.recording) all = reader.valueAt(place, build) as unknown[]

@@ -43,6 +43,7 @@ export class PairMap {
   /** The index of the entry for a pair, or of the empty entry where it belongs. */
   #find(first: number, second: number): number {
     const table = this.#table
+    // The lowest bits of a product depend only on the lowest bits of its factors, so the hash leaves them out.
     let place = (Math.imul(first, 0x9e3779b1) ^ Math.imul(second, 0x85ebca6b)) >>> 7
     for (; ; place += 1) {
       const at = (place & this.#mask) * words

@@ -53,7 +53,7 @@ export interface LookupBundles {
   readonly version: number
   /** Fills `answers` and `next` for a bundle and a row. A look-up begins with bundle 0. Returns false if `version` has changed. */
   visit(bundle: number, row: Int32Array): boolean
-  /** The same for the number that the bundle reads. Returns false if a query would have to run. */
+  /** Like `visit`, but given only the number that the bundle reads, and no row. Returns false if a query would have to run. */
   visitKnown(bundle: number, number: number): boolean
   readonly answers: IntList
   readonly next: IntList

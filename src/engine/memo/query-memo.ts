@@ -23,7 +23,7 @@ export interface QueryDefinitions {
   readonly nameOf: (query: number) => string
   /** Runs a query. The recorder notes what it reads. */
   readonly answer: (query: number) => number
-  /** The same for a result that the memo does not keep. */
+  /** Replaces `answer` when the query bypasses the memo, so that its result is not kept. */
   readonly answerOnce?: (query: number) => number
   /** The component at a position, or -1 where the position holds something else. */
   readonly slotOf: (position: number) => number
@@ -243,6 +243,7 @@ export function newQueryMemo<S extends object>(
   }
 
   const inner = newBundledLookup({ count, evaluate, onConflict, recall })
+  // The next statement replaces `inner.forget`. The original removes only the tree of a query, and not its kept answers.
   const removeTree = inner.forget
   const forest: QueryMemo = Object.assign(inner, {
     forget,

@@ -65,6 +65,7 @@ export function newRowModel<S extends object>(
   properties: readonly Property<S>[],
   { splits, choiceBounds }: RowSplits = {},
 ): RowModel<S> {
+  // This validates the model, and freezes its initial state.
   initialState(model)
   const catalogue = newCatalogue(model, splits ?? splitsOf(model))
   const recorder = newReadRecorder(lenderFor(model))

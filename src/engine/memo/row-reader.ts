@@ -30,7 +30,7 @@ export class RowReader {
     this.plus = plus
   }
 
-  /** Changes whenever what was read so far stops counting. */
+  /** Identifies the running recording. A value that was read in another recording must be read again to count as read. */
   get recording(): number {
     return this.recorder.recording
   }
@@ -43,7 +43,10 @@ export class RowReader {
     return this.catalogue.valueOf(slot, this.recorder.row[position] ?? 0)
   }
 
-  /** The same for a guard or a property. */
+  /**
+   * Like `ownValueAt`, for a guard or a property. While a query bypasses its memo, an array is replaced by a copy that
+   * is not frozen, which is faster to read.
+   */
   visibleValueAt(place: StatePlace): unknown {
     const value = this.ownValueAt(place)
     const { copies } = this.recorder

@@ -26,6 +26,7 @@ export function newRowView<S extends object>(
     newView((place) => newGetter(reader, place)),
     "a state",
   )
+  // `avoidsProxies` is set while code runs again because it has passed a proxy to `structuredClone`. It then gets plain values.
   return () => (lender.avoidsProxies ? newView((place) => () => reader.valueAt(place)) : lend())
 }
 

@@ -72,6 +72,7 @@ export class SplitDraft implements DraftStandIn {
       return part
     }
     const child = this.#reader.childOf(this.place, name)
+    // An array that splits has a fixed length, which is its number of children at the start (`initial`).
     if (child === undefined) return name === "length" && isArrayShape(this.place.split) ? this.place.initial : absent
     const part = draftAt(this.#reader, this.#scope, child)
     if (isObject(part)) parts.set(name, part)

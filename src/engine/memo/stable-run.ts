@@ -5,12 +5,16 @@ import type { ReadRecorder } from "./read-recorder.ts"
 /** Runs a function on a row and records what it reads. The caller ends the recording. */
 export type StableRun = <T>(row: Int32Array, run: () => T) => T
 
-/** If a record changes in the catalogue after the function has listed its names, the reads lack a part. The function then runs again. */
+/**
+ * A function that has listed the names of a record depends on all its parts. If the catalogue changes that record during the run, the
+ * recorded reads may lack a part. The function then runs again.
+ */
 export function newStableRun(
   catalogue: Pick<ComponentCatalogue<object>, "onChange">,
   recorder: ReadRecorder,
 ): StableRun {
-  // A stage has a recording of its own, so only the end of a run shows all that it has listed.
+  // The places that have changed during the run. They are compared with the listed records only at its end, because a stage has a
+  // recording of its own, and what it has listed reaches this recorder later.
   const changed: StatePlace[] = []
   catalogue.onChange((place) => void changed.push(place))
   return (row, run) => {

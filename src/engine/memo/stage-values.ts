@@ -1,7 +1,7 @@
 import type { ComponentCatalogue } from "./catalogue.ts"
 import { ValueList } from "./value-list.ts"
 
-/** The values of one component, and its numbers here by those in the catalogue and the reverse. */
+/** The values of one component. `own` maps a number of the catalogue to the number in `values`, and `inCatalogue` is the reverse. */
 interface Numbers {
   readonly values: ValueList
   readonly own: (number | undefined)[]

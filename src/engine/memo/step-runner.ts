@@ -108,7 +108,8 @@ function newProgramRunner<S extends object>(catalogue: ComponentCatalogue<S>, of
   function run(program: StagedProgram<S, unknown>, choice: unknown): RowWrites {
     makeRoom()
     const before = ofWhole.row
-    // Rows that follow each other are similar, so only their differences are converted.
+    // Rows that follow each other are similar, so only their differences are converted. The stages of the last run have overwritten
+    // some slots of the copy. No value has the number -1, so those slots are converted again.
     for (const slot of written) copiedFrom[slot] = -1
     for (let slot = 0; slot < row.length; slot += 1) {
       const number = slot < before.length ? (before[slot] as number) : 0
@@ -123,7 +124,8 @@ function newProgramRunner<S extends object>(catalogue: ComponentCatalogue<S>, of
     const writes: number[] = []
     for (const slot of written) {
       const number = values.inCatalogue(slot, row[slot] as number)
-      // The answer serves only rows that have the same number wherever it has read.
+      // A write of the old value is left out if the whole has read that slot. That is safe, because the cached answer then serves only
+      // rows that have this value there.
       if (isRead[slot] === 0 || number !== (before[slot] ?? 0)) writes.push(slot, number)
     }
     return writes

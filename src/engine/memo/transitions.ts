@@ -103,7 +103,7 @@ export function newTransitions<S extends object>(
   const actionNumbers = new IntList()
   const from = new IntList()
   const written = new IntList()
-  /** An answer is under its hash, or under the next key that was free. */
+  /** The answers by the hash of their transitions. After a collision, an answer has the next key that was free. */
   const answers = new Map<number, number>()
   const found = new IntList()
   /** How many of the last answers the memo does not have. */
@@ -132,7 +132,8 @@ export function newTransitions<S extends object>(
       if (queryOf.all[known] === query && standsFor(known, transitions)) return known
       key += 1
     }
-    // A fact of another thread can come after temporary answers, which then stay.
+    // Temporary answers are removed from the end of the lists. If a lasting answer, such as a fact of another thread, is added after
+    // them, they cannot be removed any more, and so they stay.
     temporary = 0
     answers.set(key, queryOf.length)
     return addAnswer(query, transitions)

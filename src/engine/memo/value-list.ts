@@ -6,7 +6,7 @@ export class ValueList {
   /** By number. */
   readonly list: unknown[] = []
   readonly #scalars = new Map<unknown, number>()
-  /** An object is under its hash, or under the next key that was free. */
+  /** The numbers of the objects, by their hash. After a collision, an object has the next key that was free. */
   readonly #objects = new Map<number, number>()
 
   /** Needs no hash. Undefined for any object. */

@@ -133,6 +133,7 @@ class ObservedPlace {
     this.#keepsShape &&= partsOf(this.#shape, value) !== undefined
     this.#noteNames(value, count)
     for (const [name, part] of this.parts) {
+      // A new value that keeps a part of the old one, as `{ ...old, count: 1 }` does, counts as edited too.
       this.#isEdited ||= isObject(partOf(value, name)) && partOf(before, name) === partOf(value, name)
       part.noteValue(partOf(before, name), partOf(value, name), count)
     }
@@ -161,7 +162,11 @@ class ObservedPlace {
     }
   }
 
-  /** A record that splits by name lists its names in an order of its own. So one that always had the same order stays whole. */
+  /**
+   * Whether a record with changing names should split by name. Its names must be few, and none may be new in the
+   * second half of the trial. A record that splits lists its names in an order that the engine chooses. So one whose
+   * own order never varied stays whole, and keeps that order.
+   */
   #isSmallDictionary(): boolean {
     return (
       this.#names !== null && this.#names.size <= partsMax && this.#grewAt < trial.steps / 2 && this.#hasVaryingOrder

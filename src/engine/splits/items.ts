@@ -2,7 +2,7 @@
 
 import { canonicalFormOf, compareRanks, rankOf } from "../canonical.ts"
 
-/** The split of such a place. */
+/** The value of `Split` for a place that splits by item. The other numbers count levels, and are not negative. */
 export const byItem = -1
 
 export const itemNamed = (name: string): unknown => canonicalFormOf(JSON.parse(name)).value

@@ -37,11 +37,13 @@ export class ReadTracker {
    * count for it until another one starts.
    */
   startNext(from: number, end: number): number {
+    // A word has the bits of 32 readers, and `at | 31` is the last reader in the word of `at`.
     for (let at = from; at < end; at = (at | 31) + 1) {
       const word = at >> 5
       const stale = this.stale[word] as number
       const left = stale & (-1 << (at & 31))
       if (left === 0) continue
+      // This isolates the lowest bit that is set, which belongs to the first stale reader from `at` on.
       const lowest = left & (~left + 1)
       const reader = (at | 31) - Math.clz32(lowest)
       if (reader >= end) break

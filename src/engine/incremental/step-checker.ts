@@ -86,7 +86,7 @@ export function newTrackedStepChecker<S extends object>(
     return state.lender.call(() => isViolatedOrReached(status.property, before(), seenAfter(), stepView))
   }
 
-  /** The same, but skips the property if the step has changed none of the state's keys that it last read. */
+  /** Like `run`, but skips the property if the step has changed none of the state's keys that it last read. */
   function findsByKeys(status: PropertyStatus<S>): boolean {
     if (!status.isStale && (status.read & state.changed) === 0) return false
     const isFinding = run(status, after)
@@ -96,8 +96,8 @@ export function newTrackedStepChecker<S extends object>(
   }
 
   /**
-   * The same for a goal that reads only the state after the step, which is skipped unless a component that it read has
-   * changed. If it turns out to read the step or the state before, it runs again, and is tracked by keys from then on.
+   * Like `run`, for a goal that reads only the state after the step. It is skipped unless a component that it read has changed. If it
+   * turns out to read the step or the state before, it runs again, and is tracked by keys from then on.
    */
   function findsByComponents(status: PropertyStatus<S>): boolean {
     if (readers.startNext(status.reader, status.reader + 1) === -1 && !status.isStale) return false

@@ -33,6 +33,7 @@ export class StepTracker<S extends object> {
   /** Equal for equal states. Two different states share it with a probability of 2^-53. */
   hash(state: S): number {
     const { low, high } = this.#moveTo(state).state
+    // 32 bits of `low` and 21 of `high` make the 53 bits that a number can hold exactly.
     return (low >>> 0) * 2 ** 21 + (high >>> 11)
   }
 
@@ -69,6 +70,6 @@ export function trackerOf<S extends object>(model: Model<S>): StepTracker<S> {
 /** With fewer guards, a short run ends before tracking them has paid off. */
 const trackedGuardsMin = 1_000
 
-/** For `runFairly` and `heal`. */
+/** The tracker to give to `runFairly` or `heal`, or undefined for a model that is too small to gain from one. */
 export const trackerIfLarge = <S extends object>(model: Model<S>): StepTracker<S> | undefined =>
   countGuards(model) < trackedGuardsMin ? undefined : trackerOf(model)

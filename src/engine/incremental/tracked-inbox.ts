@@ -76,6 +76,8 @@ export class TrackedInbox<S extends object> {
       position,
       lender.call(() => isEnabled(view(), step)),
     )
+    // The guard has read the channel too, but must not run again for every other message in it. The reader of the group watches the
+    // channel, and runs this guard if its own message changes.
     for (const channel of (this.#groups[at] as Group).channels) readers.forgetRead(channel)
   }
 

@@ -116,7 +116,10 @@ export class TrackedPlace {
     return this.split !== 0 && partsOf(this.split, value) !== undefined ? splitUp : value
   }
 
-  /** Updates the parts of a record that splits. */
+  /**
+   * Updates the parts of a record that splits. `initial` is `absent` except in the constructor, so a part that appears later counts as
+   * absent in the initial state.
+   */
   private updateParts(value: unknown, initial: unknown): void {
     if (this.split === 0) return
     const parts = this.ownValue === splitUp ? (value as Listed) : {}
@@ -130,6 +133,7 @@ export class TrackedPlace {
       if (part === undefined) this.add(name, parts[name], initial === absent ? absent : parts[name])
       else part.update(parts[name])
     }
+    // How many parts the record has lost.
     const left = this.count - (count - added)
     this.count = count
     if (count >= largeRecordMin && this.parent === null && !Array.isArray(parts)) followRecord(parts)

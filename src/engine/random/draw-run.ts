@@ -29,6 +29,7 @@ export function generateRun<S extends object>(
   const steps = [...(path?.steps ?? [])]
   const record = followPath(walk, path)
   observer.onRun(walk)
+  // The first state violates a property. Without steps, no trace can be shorter. After a path, that is unknown (null).
   if (walk.isBroken) return { steps, violation: confirmRun(context, steps, { shortest: steps.length === 0 || null }) }
 
   // A run that will heal takes its steps through `RunHealing`, which notes earlier states to heal from too.

@@ -106,6 +106,7 @@ export function explore<S extends object>(
   const found = searchAll()
   const violation = found && isStopped && found.shortest !== true ? { ...found, shrinkingStopped: true } : found
   const counts = counter.counts()
+  // The root of a model with several initial states is no state of the system, so it is not counted.
   const distinct = counts.distinct - (counts.steps > 0 ? countRoots(model) : 0)
   return {
     ...buildRandomReport(properties, resolved, violation, { ...counts, distinct, isStopped }),

@@ -43,6 +43,7 @@ export function findFirstViolation<S extends object>(
       counter.add(tally)
       number = tally.to
       const { broken } = tally
+      // A tally ends with its violation, so the run that violated the property is its last one.
       if (broken !== null && isWanted(broken.property))
         return reproduceViolation(search, number - 1, broken) ?? refuse(number - 1, broken.property)
       if (number < to && counter.watch()) return undefined

@@ -80,6 +80,7 @@ export class RunArbitrary<S extends object> extends fc.Arbitrary<Run> {
       this.#lazily(() => {
         const shrunk = shrink(this.#tester(property), steps)
         if (shrunk === null) return null
+        // `stage` is the one before this pass. So after `quick`, the trace has just been shrunk thoroughly.
         const violation = confirmShrunk(this.#setup, shrunk, stage === "quick", shrunkFrom)
         return this.#runValue(
           { steps: shrunk.trace.steps, violation },
@@ -107,7 +108,7 @@ export class RunArbitrary<S extends object> extends fc.Arbitrary<Run> {
       yield this.#runValue(this.#judged(takeEnabledSteps(this.#setup.model, kept)), "drawn", steps.length)
   }
 
-  /** Fewer steps can violate a property that the whole run kept. */
+  /** Checks a shortened run again, because it can violate a property that held in the whole run. */
   #judged(steps: readonly EnabledStep<S>[]): GeneratedRun<S> {
     if (this.#setup.properties.length === 0) return { steps }
     const { violation } = checkRun(

@@ -55,10 +55,16 @@ export const defaults = {
   certifyStatesMax: 60_000,
 } as const satisfies RunOptions
 
-/** Healing after a run takes longer than from the initial state, from which we estimate: more is broken by then. */
+/**
+ * By default, at most one run in so many heals. `usualHealEvery` measures healing from the initial state, but after a run it takes
+ * longer, because there is more to repair.
+ */
 export const healEveryMin = 8
 
-/** A model that never settles uses all healing steps each time. By their share, a hundred runs would check no liveness property. */
+/**
+ * For a model that never settles, and so uses all healing steps each time. If healing were limited to a fifth of all steps, even a
+ * hundred runs might not check a liveness property.
+ */
 const healEveryUnsettled = 16
 
 /** Checks the options and fills in their defaults. */

@@ -16,8 +16,9 @@ import { estimateHealingSteps } from "./sample.ts"
 import { plainWalks } from "./walk/choose-walk.ts"
 
 /**
- * A timing after its check. A violation with `unsettledAfter` may only have needed more time to heal, which `retrace`
- * decides.
+ * A timing after its check. `impossible` lists the steps of the script that were left out, `isWhole` says that the run got to the end
+ * of the script, and `isSettled` that the protocol was at rest before each event. A violation with `unsettledAfter` may only have
+ * needed more time to heal, which `retrace` decides.
  */
 export interface CheckedTiming extends Pick<Timing<object>, "impossible" | "isWhole" | "isSettled"> {
   readonly violation: Violation | undefined
@@ -43,6 +44,7 @@ export function newRetimer<S extends object>(
   return {
     run(script, seed) {
       const chance = newChance(newSeededRandom(seed))
+      // The argument is the length of the last run, which `plainWalks` ignores: it always returns the same plain walk.
       const walk = setup.walks.next(0)
       walk.begin()
       counter.onRun(walk)
@@ -55,6 +57,7 @@ export function newRetimer<S extends object>(
       if (walk.isBroken) return { ...timing, violation: confirmRun(setup, steps, { shortest: null }) }
       if (steps.length === script.stepsMax || setup.checker.endings.length === 0)
         return { ...timing, violation: undefined }
+      // The callback would receive the steps of the healing, which are not needed here.
       const { run, healingSteps, checked } = healing.finish(steps, () => {})
       counter.onHealed(healingSteps, checked)
       return { ...timing, violation: run.violation }

@@ -54,6 +54,7 @@ export function newSampler<S extends object>(
   properties: readonly Property<S>[],
   { shouldStop, isFrequent }: SamplerOptions,
 ): Sampler<S> {
+  // Each run sets its own `healEvery`. A value here only spares the setup a trial healing to estimate one.
   const options = { healEvery: 1, healingStepsMax: estimateHealingSteps(model) }
   const setup = newRunSetup(model, properties, options, isFrequent ? walkChooserOf : plainWalks)
   const counter = newRunCounter(model, properties, {
@@ -88,6 +89,7 @@ export function sampleRuns<S extends object>(
   const sampler = newSampler(model, properties, options)
   let violation: Violation | undefined
   for (let number = 0; number < runs && violation === undefined && !options.shouldStop(); number += 1) {
+    // `mixHash` hashes the XOR of its arguments. The seed is hashed first, or else seed 2 and run 3 would equal seed 3 and run 2.
     violation = sampler.run({ strategy, focus, depth: defaults.depth, seed: mixHash(mixHash(seed, 1), number) })
   }
   return { tally: sampler.tally(), violation }

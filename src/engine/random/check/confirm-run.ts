@@ -33,6 +33,7 @@ function checkLastState<S>(
   known: ViolationDetails<S>,
 ): ViolatedProperty | null {
   const last = states.at(-1) as S
+  // With a healing, callers name the violated property. So this checker has only that property, and only its healing mode.
   if (known.healed !== undefined) return checker.endings[0]?.ofSettled(last) ?? null
   return step === undefined ? checker.ofState(last) : checker.ofStep(states.at(-2) as S, last, step)
 }

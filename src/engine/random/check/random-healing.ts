@@ -32,12 +32,14 @@ export function beginHealingAtRandom<S extends object>(
   const order = chance.shuffled(running).map(({ number }) => number)
   const steps: EnabledStep<S>[] = []
   const seen = new Set([walk.low])
+  // Each step adds a state to `seen` unless it repeats one, so the second limit counts the repeats.
   while (steps.length < Math.min(stepsMax, seen.size + repeatsMax) && !walk.isBroken) {
     const next = findFirstStep(walk, order, chance)
     if (next === undefined) return { steps, isSettled: running.length === fair.length }
     steps.push(walk.stepOf(next.step))
     walk.take(next.step)
     onStep?.(next.step)
+    // The action moves to the end of the order. It always does so after a repeated state, so that other actions get a turn.
     if (seen.has(walk.low) || chance.happens(yields)) order.push(...order.splice(next.rank, 1))
     seen.add(walk.low)
   }

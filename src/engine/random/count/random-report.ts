@@ -15,6 +15,7 @@ export function buildRandomReport<S>(
   const hasHealed = properties.some(({ name, kind }) => kind === "afterHealing" && (checked.get(name) ?? 0) > 0)
   const healing = steps > 0 && hasHealed ? "passed" : "not-judged"
   const violations = violation === undefined ? [] : [violation]
+  // No run took a step, so no run counts as having checked a safety property.
   const isIdle = clean === "not-judged" && violation === undefined
   const outcome: VerdictInput = { clean, reached, healing, violations, wentOn: false }
   return {

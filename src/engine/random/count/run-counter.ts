@@ -69,7 +69,10 @@ export function newRunCounter<S extends object>(
   const unchecked = new Map<string, number>()
   const countUnchecked = (name: string, more = 1): unknown => unchecked.set(name, (unchecked.get(name) ?? 0) + more)
   const taken = new Map(model.actions.map(({ name }) => [name, { times: 0 }]))
-  /** The actions that a run tried, and those that were enabled then. The report lists the others as never enabled. */
+  /**
+   * The actions that a run tried, and those that were enabled then. An action that was tried but never possible is
+   * reported as never enabled.
+   */
   const tried = new Set<string>()
   const possible = new Set<string>()
   const reached = new Map<string, number>()

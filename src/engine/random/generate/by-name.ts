@@ -41,6 +41,6 @@ export const drawSalt = (random: RandomSource): number => random.nextInt(0, 2 **
 /** 32 random bits, from a salt and the hash of a name. */
 export const mixHash = (salt: number, hash: number): number => mixBits(salt ^ hash)
 
-/** A whole number from 0 up to `count`, which is not included. */
+/** A whole number from 0 up to `count`, which is not included. The unsigned shift makes the hash non-negative. */
 export const numberBelow = (count: number, salt: number, { hash }: NamedAction): number =>
   (mixHash(salt, hash) >>> 2) % count

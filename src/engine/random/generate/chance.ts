@@ -37,6 +37,7 @@ export const newSeededRandom = (seed: number): RandomSource => new fc.Random(xor
 
 export function newChance(random: RandomSource): Chance {
   const below = (count: number): number => random.nextInt(0, count - 1)
+  /** A number strictly between 0 and 1, so that its logarithm is finite. */
   const fraction = (salt: number, hash = 0): number => ((mixHash(salt, hash) >>> 0) + 0.5) / 2 ** 32
   return {
     below,
@@ -48,6 +49,8 @@ export function newChance(random: RandomSource): Chance {
       const salt = drawSalt(random)
       return items.filter(({ hash }) => fraction(salt, hash) < probability)
     },
+    // Each item draws a waiting time with an exponential distribution, whose rate is its weight. Sorting by that time gives the same
+    // distribution as drawing one item after another by weight.
     shuffled(items, weightOf = () => 1) {
       const salt = drawSalt(random)
       return items

@@ -54,11 +54,17 @@ const ranges = {
 }
 const countsWithEqualWeights = [3, 4, 6, 8]
 
-/** Boosts for favoured kinds, and for those that are not enabled at the start. Both grow with the exponent, which would drown them. */
+/**
+ * Factors for the weights of favoured kinds, and of those that are not enabled at the start. Both grow with the exponent, because a
+ * large exponent would otherwise make them irrelevant.
+ */
 const favouredBoosts = [1, 4, 4]
 const notReadyBoost = 1.5
 
-/** By walk and not by model, so that the guards that a walk evaluates do not depend on earlier walks. A guided search observes them. */
+/**
+ * Classifying the actions runs their guards. The cache is by walk and not by model, so that the guards which a walk runs do not depend
+ * on earlier walks. That matters because a guided search observes which code runs.
+ */
 const rolesCache = new WeakMap<object, ActionRoles>()
 
 /** Groups the actions of a model by their role. The walk must be in the initial state. */
@@ -109,6 +115,7 @@ export function drawKinds(
       weight ** power * (isReady ? 1 : notReadyBoost + power) * (favoured.includes(name) ? favour : 1),
   )
   const count = chance.pick(power === 0 ? countsWithEqualWeights : counts)
+  // Only ready kinds count towards `count`. The run also gets the other kinds that come before the last of them.
   const last = order.filter(({ isReady }) => isReady)[count - 1]
   return last === undefined ? order : order.slice(0, order.indexOf(last) + 1)
 }

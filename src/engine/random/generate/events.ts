@@ -124,6 +124,7 @@ class EventRun<S extends object> {
   /** Takes the given steps or their beginning, as far as they are possible. Now and then it omits one, or adds an event. */
   *#follow(steps: readonly Step[]): StepGenerator {
     const chance = this.#chance
+    // The probability of an added event before each step, so that all steps together get 0, 1 or 2 on average.
     const departs = chance.pick([0, 1, 2]) / steps.length
     const length = chance.happens(probabilities.wholeOpening) ? steps.length : chance.below(steps.length + 1)
     for (const wanted of steps.slice(0, length)) {
@@ -153,6 +154,7 @@ class EventRun<S extends object> {
   }
 
   #drawOption(): NextEvent | undefined {
+    // `shuffled` derives the random number of an item from its `hash`. Options have no names, so their index serves as one.
     const options = this.#options().map((one, hash) => ({ ...one, hash }))
     return this.#chance.shuffled(options, ({ weight }) => weight)[0]
   }
@@ -188,6 +190,7 @@ class EventRun<S extends object> {
     for (let round = 0; round < roundsMax; round += 1) {
       let hasWaited = false
       seen.add(this.#walk.low)
+      // One turn for each action. `#turn` outlasts this call, so after an interruption the next action in the order continues.
       for (const _ of this.#order) {
         const action = this.#order[this.#turn % this.#order.length] as number
         this.#turn += 1

@@ -79,7 +79,10 @@ class RaceRun<S extends object> {
     if (chance.happens(0.5)) yield* this.#run(protocol, 0, 0)
   }
 
-  /** Runs some actions until they rest, or until the next event is due. */
+  /**
+   * Runs some actions until they rest, or until the next event is due. `slowSteps` is the share of the steps that must wait, and
+   * `haste` the probability of ending before each step.
+   */
   *#run(actions: readonly NamedAction[], slowSteps: number, haste: number): StepGenerator {
     const { walk, chance } = this.#moves
     const seen = new Set([walk.low])

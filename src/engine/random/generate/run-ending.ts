@@ -12,7 +12,10 @@ export interface RunEnding {
   readonly healingOrder?: Chance
 }
 
-/** The number that decides whether a run is healed also picks one of so many orders for that. */
+/**
+ * One random number, `lot`, decides whether a run is healed, and is also the seed for the order of that healing. There
+ * are so many such seeds.
+ */
 const healingSeeds = 2 ** 16
 
 export function drawRunEnding<S extends object>(

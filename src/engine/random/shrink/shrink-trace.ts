@@ -60,7 +60,8 @@ export function confirmShrunk<S extends object>(
   shrunkFrom: number,
 ): Violation {
   const { broken, healed } = trace.found
-  // The tester heals each state in one order. A shorter trace may stall in another one, which only an exhaustive search tries.
+  // The tester heals each state in one order. A shorter trace may stall in another one, which only an exhaustive search tries. So for a
+  // stall nothing is proved, not even for the trace without steps, which -1 expresses.
   const provedTo = healed === undefined ? searchedTo : -1
   const known = {
     shortest: isShortest(trace, provedTo) ? true : null,
@@ -104,6 +105,7 @@ function takeShortCuts<S extends object>(
   most: number,
 ): FailingTrace<S> {
   let best = trace
+  // A short cut must replace at least two steps, so it begins two steps before the end. After a success, it begins there again.
   for (let at = best.steps.length - 2; at >= 0 && !tester.isOver();) {
     const shorter = shortCutAt(tester, best, at, most)
     at = shorter === best ? at - 1 : shorter.steps.length - 2
@@ -119,6 +121,7 @@ function shortCutAt<S extends object>(
   most: number,
 ): FailingTrace<S> {
   const { steps, states } = trace
+  // The later states of the trace that a short cut could reach, each with its distance from here.
   const later = new Map(states.slice(at + 2).map((state, i) => [tester.keyOf(state), i + 2]))
   const { path } = searchFrom(tester, states[at] as S, {
     allowedSteps: withoutOtherFaults(tester, steps),

@@ -68,6 +68,7 @@ function beginShrinking<S extends object>(task: ShrinkTask<S>): Shrinking<S> {
   const { property: target, steps, shrunkFrom = violation.length } = violation
   const judged = properties.filter(({ name }) => name === target)
   const healingStepsMax = estimateHealingSteps(model)
+  // Shrinking does not use this strategy. With `events`, the setup needs no trial healing to estimate `healEvery`.
   const options = { strategy: "events", healingStepsMax, certifyStatesMax: 2 * statesMax } as const
   const setup = newRunSetup(model, judged, options, plainWalks)
   return {

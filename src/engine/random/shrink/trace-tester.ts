@@ -154,6 +154,7 @@ export function newTraceTester<S extends object>(setup: TraceTesterSetup<S>): Tr
     if (steps.length === 0) return { shorter: null, searchedTo: 0 }
     const judged = setup.properties.filter(({ name }) => name === target)
     if (judged.some(({ kind }) => kind === "afterHealing")) return null
+    // `depth` and `provedDepth` count states, which are one more than steps. So this depth allows one step fewer than the trace has.
     const report = exhaustive(model, judged, { depth: steps.length, maxStates: setup.certifyStatesMax, shouldStop })
     const { violation, provedDepth = 1 } = report
     if (violation === undefined) return { shorter: null, searchedTo: provedDepth - 1 }

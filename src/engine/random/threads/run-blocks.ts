@@ -33,9 +33,9 @@ export function joinRuns<S extends object>(
 }
 
 /**
- * Returns a function that makes a block of runs, and sends a tally after each violation and at the end. It returns false if the
- * block was stopped, or if the model threw. The first thread then makes these runs in their turn. So an error ends the check only
- * if it does so on one thread too.
+ * Returns a function that makes a block of runs, and sends a tally after each violation and at the end. It returns false if the block
+ * was stopped, or if the model threw. The first thread then makes these runs itself, in their turn. So an error ends the check only if
+ * a check with one thread would also have come to that run.
  */
 export function newBlockMaker<S extends object>(
   setup: RunSetup<S>,

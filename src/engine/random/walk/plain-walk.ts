@@ -29,7 +29,7 @@ export class PlainWalk<S extends object> implements ModelWalk<S> {
   /** By invariant: whether it was violated when it last ran. */
   readonly #wasBroken: boolean[] = []
   #state: S
-  /** The last state that was computed, and the step that leads to it. */
+  /** The last state that was computed (`to`), and the step that leads to it (`by`), which is -1 at first. */
   #ahead: { readonly from: S; readonly by: number; readonly to: S }
 
   constructor(model: Model<S>, properties: readonly Property<S>[]) {
@@ -61,6 +61,7 @@ export class PlainWalk<S extends object> implements ModelWalk<S> {
     return this.#tracked.high
   }
 
+  /** The goals that the last step has reached for the first time in this run. */
   get reached(): readonly string[] {
     return this.#stepChecker.met
   }

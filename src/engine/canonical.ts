@@ -27,15 +27,19 @@ const nodesMax = 200_000
 const newNode = (): TrieNode => ({ next: undefined, form: undefined })
 let roots = { records: newNode(), arrays: newNode(), others: newNode() }
 let nodes = 0
-/** By their own `value`. */
+/** The forms by their `value`, so that a value which is canonical already needs no walk through a trie. */
 const forms = new Map<unknown, CanonicalForm>()
 
-/** Also takes drafts and views. What is not plain data stays as it is, so that a state which gets it is still rejected. */
+/**
+ * The canonical form of a value, which may be a draft or a view. A value that is not plain data, such as a `Map`, is not converted, so
+ * that a state which contains it is still rejected later.
+ */
 export function canonicalFormOf(given: unknown): CanonicalForm {
   const known = forms.get(given)
   if (known !== undefined) return known
   if (nodes > nodesMax) forgetAll()
   const draft = isObject(given) ? draftNodeOf(given) : undefined
+  // An unchanged draft is read through its original (`base`), because reading its proxy would make a draft of each part.
   const value = draft?.isModified === false ? draft.base : given
   let node: TrieNode
   if (Array.isArray(value)) {

@@ -48,7 +48,10 @@ const checkFunctionNames: ReadonlyMap<unknown, string> = new Map<Property<never>
 
 type Definition = Readonly<Record<string, unknown>>
 
-/** Fails with BAD_MODEL where a model is not one, and says what to write: not every author has types to find bugs. */
+/**
+ * Fails with BAD_MODEL if a model is malformed, and says what to write instead. This repeats checks of the compiler,
+ * because not every author uses types.
+ */
 export function checkModel<S extends object>(model: Model<S>): void {
   const at = `model ${model.name}`
   checkActions(at, model.actions)
@@ -66,7 +69,7 @@ export function checkModel<S extends object>(model: Model<S>): void {
     )
 }
 
-/** The same for a list of actions. `at` says whose they are. */
+/** Fails with BAD_MODEL if an action is malformed, or two have the same name. `at` begins the message, and says whose they are. */
 export function checkActions<S>(at: string, actions: readonly Action<S>[]): void {
   if (!Array.isArray(actions)) throw badModelError(`${at}: actions is ${describeValue(actions)}; it must be an array`)
   for (const [index, action] of actions.entries()) {

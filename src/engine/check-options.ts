@@ -1,7 +1,7 @@
 import { QuorateError } from "../support/errors.ts"
 import { strategies } from "./strategies.ts"
 
-/** fast-check makes the same runs for seeds whose last 32 bits are equal. So these are all seeds that differ. */
+/** fast-check uses only the lowest 32 bits of a seed. So a seed outside this range would repeat the runs of one inside it. */
 export const seedRange = { least: -(2 ** 31), most: 2 ** 31 - 1 } as const
 
 /** The least value of each option that is a whole number. */

@@ -88,7 +88,10 @@ export function hasFields(item: unknown, fields: Readonly<Record<string, unknown
   return true
 }
 
-/** Fails unless the value is plain data. Other values share their texts: that of `NaN` is `null`. */
+/**
+ * Fails unless the value is plain data. Items are compared by their JSON text, which does not identify other values:
+ * `NaN` has the same text as `null`.
+ */
 function plainFormOf(value: unknown, name = "item", what = "an item of a set or a bag"): CanonicalForm {
   const form = canonicalFormOf(value)
   if (form.isPlain) return form
@@ -138,6 +141,7 @@ function selectItems(items: readonly unknown[], given: unknown): unknown[] {
 
 /** Where an item belongs, and how many equal ones follow there. */
 function locate(items: readonly unknown[], item: CanonicalForm): { readonly at: number; readonly count: number } {
+  // A binary search over the ranks, which are the sort keys of the items: a number is its own rank, and any other item has its text.
   const ranks = listRanks(items)
   const wanted = typeof item.value === "number" ? item.value : item.text
   let at = 0

@@ -61,6 +61,7 @@ export function newInterner<S extends object>(
     return { slot, id }
   }
 
+  /** The components of one key of the state. `eachField` splits like `each` here, by entry only. */
   function entries(column: Column, value: unknown): readonly Entry[] {
     if (column.split === "one") return [entry(column, "", value)]
     if (!isPlainRecord(value)) throw notARecordError(name, column.key, column.split)
@@ -113,6 +114,7 @@ export function hashRow(row: StateRow): number {
   }
   low = Math.imul(low ^ (low >>> 16), 0x85ebca6b) ^ Math.imul(high ^ (high >>> 13), 0xc2b2ae35)
   high = Math.imul(high ^ (high >>> 16), 0x85ebca6b) ^ Math.imul(low ^ (low >>> 13), 0xc2b2ae35)
+  // 21 bits of `high` and 32 of `low` make the 53 bits that a number can hold exactly.
   return (high & 0x1fffff) * 0x100000000 + (low >>> 0)
 }
 

@@ -20,11 +20,11 @@ export const isOutside = <S extends object>(model: Model<S>, state: S): boolean 
   !isRoot(state) &&
   !askProperty(named, "constraint", () => model.constraint?.(state) as boolean)
 
-/** Is violated outside the constraint. Empty for a model without one. */
+/** The constraint as an invariant, which is violated in the states outside it. The list is empty for a model without a constraint. */
 export const listConstraintTests = <S extends object>(model: Model<S>): readonly Always<S>[] =>
   model.constraint === undefined ? [] : [always({ ...named, broken: (state) => (isOutside(model, state) ? {} : null) })]
 
-/** The properties as the engines check them for this model. */
+/** Changes the deadlock and liveness properties, so that a run which stops outside the constraint does not violate them. */
 export function excuseOutside<S extends object>(
   model: Model<S>,
   properties: readonly Property<S>[],
@@ -58,7 +58,7 @@ export function excuseOutside<S extends object>(
   })
 }
 
-/** Otherwise nothing would be checked. */
+/** Fails if every initial state is outside the constraint, because no step would be taken, and so nothing would be checked. */
 function checkStartsInside<S extends object>(model: Model<S>): void {
   const initial = initialState(model)
   const isInside = (state: S): boolean => !isOutside(model, state)

@@ -6,7 +6,10 @@ import { isView } from "./getter-record.ts"
 /** Whether this is an object or an array. */
 export const isObject = (value: unknown): value is object => typeof value === "object" && value !== null
 
-/** Objects that are frozen with all their parts. A small one without objects in it is quicker to check again. */
+/**
+ * Objects that are frozen with all their parts. A record or a short array that contains no object is not added,
+ * because checking it again is quicker.
+ */
 const deeplyFrozen = new WeakSet<object>()
 const flatItemsMax = 8
 
@@ -60,7 +63,10 @@ export function toCanonicalJson(value: unknown): string {
   )
 }
 
-/** Many choices are like this. JSON.stringify is several times as quick without a replacer. */
+/**
+ * Whether a record has sorted keys and contains no object, as many choices do. It then needs no replacer, without which
+ * `JSON.stringify` is several times as quick.
+ */
 function isFlatAndSorted(record: Readonly<Record<string, unknown>>): boolean {
   let last = ""
   for (const name in record) {

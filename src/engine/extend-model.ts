@@ -58,6 +58,7 @@ export function extendModel<S extends object>(
   } as unknown as Model<S>
 }
 
+/** The same action, which sets `running` to its state while its choices, its guard or its effect run. */
 function publishState(action: Action<object>): Action<object> {
   const { choices, guard, effect } = action
   const publishing =
@@ -79,7 +80,10 @@ function publishState(action: Action<object>): Action<object> {
   }
 }
 
-/** The search sets the model's budgets by the scenario, so an added action spends from `own.budgets` instead. */
+/**
+ * Restricts an added action: it reads the whole state, but can change only the `writable` keys. The search sets the model's budgets by
+ * the scenario, so an added action spends from `own.budgets` instead.
+ */
 function confineAction(action: Action<object>, writable: readonly string[]): Action<object> {
   const { spends, ...unbudgeted } = action
   const isOwnBudgets = (key: string): boolean => key === "budgets" && spends !== undefined
@@ -113,6 +117,7 @@ function newView(state: object, read: (key: string) => unknown, writable: readon
   return new Proxy(Object.fromEntries(Object.keys(state).map((key) => [key, null])), {
     get: (keys, key) => (Object.hasOwn(keys, key) ? read(key as string) : undefined),
     set(_keys, key: string, value) {
+      // An effect that returns the next state assigns all keys, so it may assign any key the value that it has.
       if (value === read(key)) return true
       if (writable.includes(key)) return Reflect.set(state, key, value)
       throw new TypeError(`it changed ${key}. ${onlyOwn}`)

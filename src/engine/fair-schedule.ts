@@ -4,11 +4,12 @@
 /** A system that the fair schedule runs. `T` is a step. */
 export interface ScheduledSystem<T> {
   /**
-   * The possible steps, in the order of actions and choices. The list may end early, once it has a step that `isNew` and more
-   * than `idle` steps.
+   * The possible steps, in the order of actions and choices. `isNew` says whether a step never ran, and `idle` counts the steps that
+   * have just changed nothing. To save guards, the list may end once it has a new step and is longer than `idle`: the schedule then
+   * takes that step, whatever follows.
    */
   possible(isNew: (step: T) => boolean, idle: number): ArrayLike<T>
-  /** The same for a step in all states. */
+  /** Identifies a step. One step must have the same key in all states. */
   keyOf(step: T): unknown
   /** Takes a step, and returns whether it changed the state. */
   take(step: T): boolean
@@ -37,6 +38,7 @@ export function runSchedule<T>(system: ScheduledSystem<T>, stepsMax: number): Sc
   for (let now = 1; steps.length < stepsMax; now += 1) {
     if (system.isDone?.() === true) return { steps, end: "done" }
     const possible = system.possible(isNew, idle)
+    // The possible steps take turns, so by now each of them has been tried in this state, and none has changed it.
     if (idle >= possible.length) return { steps, end: "settled" }
     const step = pickLeastRecent(possible, timeOf)
     takenAt.set(system.keyOf(step), now)

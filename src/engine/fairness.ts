@@ -64,6 +64,7 @@ export class FairnessDebts {
     this.#taken.add(condition)
   }
 
+  /** The conditions for which the cycle takes no step, although one is enabled in some state (strong) or in all states (weak). */
   unmet(): readonly FairnessCondition[] {
     return [...this.#enabledIn]
       .filter(([condition, count]) => !this.#taken.has(condition) && (!condition.isWeak || count === this.#visits))

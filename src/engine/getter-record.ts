@@ -8,6 +8,7 @@ export const isView = (value: object): boolean => viewKey in value
 
 /**
  * A frozen record or array whose values come from getters. Records of one `owner` must use the same getter for the same name.
+ * `hidden` has further properties under symbols, through which the view offers a service of the engine, such as a cache.
  *
  * V8 keeps getters in the shape of an object. If two objects begin with the same shape and then get different getters, the
  * second becomes a slow dictionary. So each record begins with the symbol of its owner.

@@ -30,6 +30,7 @@ export function heal<S extends object>(
   return runFairly(model.actions.filter(isFairIn(ending)), from, limit, { tracker: model.tracker })
 }
 
+/** A model to which a caller may have added a limit on the steps of healing, and a tracker that makes them cheaper. */
 type LimitedModel<S extends object> = Model<S> &
   Pick<FairRunLimits<S>, "tracker"> & { readonly healingLimit?: number | undefined }
 
@@ -42,13 +43,13 @@ export function withHealingLimit<S extends object>(model: Model<S>, healingLimit
 export interface FairRunLimits<S extends object> {
   readonly mayRun?: (step: EnabledStep<S>, state: S) => boolean
   readonly until?: (state: S) => boolean
-  /** Set if both depend only on their arguments. Only then can a loop be completed without running each round. */
+  /** Set if `mayRun` and `until` depend only on their arguments. Only then can a loop be completed without running each round. */
   readonly isPure?: boolean
   /** A `StepTracker` of the actions' model. The run is the same with it, but evaluates fewer guards. */
   readonly tracker?: { list(action: Action<S>, state: S): readonly EnabledStep<S>[] } | undefined
 }
 
-/** The same with these actions only, and within limits. A run that has entered a loop is completed without running each round. */
+/** Runs these actions by the fair schedule, within limits. A run that has entered a loop is completed without running each round. */
 export function runFairly<S extends object>(
   actions: readonly Action<S>[],
   from: S,

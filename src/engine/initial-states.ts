@@ -46,7 +46,8 @@ export function withInitialStates<S extends object>(
     },
   })
   function afterStart(given: Action<S>): Action<S> {
-    // The engines leave out an action that has no budget in the root. Its guard tests the budget anyway.
+    // The engines leave out an action whose budget is 0 in the root, which has the budgets of the first initial state. If another
+    // initial state has that budget, the action must stay, so it loses `spends`. Its guard and its effect still use the budget.
     const { spends: _, ...unbudgeted } = given
     return {
       ...(isOutOfBudget(given, first) && all.some((state) => !isOutOfBudget(given, state)) ? unbudgeted : given),
@@ -74,7 +75,10 @@ function listDistinct<S extends object>(states: Iterable<S>): readonly [S, ...S[
   return [...new Map(all.map((state) => [toCanonicalJson(state), state])).values()] as [S, ...S[]]
 }
 
-/** The figures of an exhaustive search as if it had begun in the initial states. Its limits were raised by one for the root. */
+/**
+ * The figures of an exhaustive search as if it had begun in the initial states. The root adds one state and one level, and the search
+ * has raised its limits by one for that, so all these figures are reduced by one.
+ */
 export function withoutRoot(report: ExhaustiveReport): ExhaustiveReport {
   const { states, depth, provedDepth, bounds } = report
   return {

@@ -34,6 +34,7 @@ export function newKeyView<S extends object>(keys: readonly (keyof S & string)[]
   }
   const getters = keys.map((key) => () => readKey(key))
   const hidden = { [findInEachKey]: { value: find } }
+  // `true` switches the lender on, so each call gets its own proxy of the view, also in a model with `components`.
   const lender = new ViewLender(true)
   const view = lender.lending(newGetterRecord(Symbol("state"), keys, getters, { hidden }) as S, "a state")
   return {

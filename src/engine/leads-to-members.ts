@@ -1,3 +1,6 @@
+// A `leadsTo` property says that a state in which `whenever` is true is followed by one in which `eventually` is true. With `each`, it
+// says so for each of several members, such as the clients. This file turns it into one simple property for each member.
+
 import type { LeadsTo, Where } from "./property.ts"
 
 /** A `leadsTo` property for one of its members. */

@@ -36,9 +36,12 @@ export interface HealingCheck<S> extends HealingMode {
   readonly properties: readonly AfterHealing<S>[]
   /** The first `afterHealing` property that the last state violates. */
   ofSettled(state: S): ViolatedProperty | null
-  /** The same between the events of a run. A conditional property is left out: it is checked once, before the event that exempts it. */
+  /**
+   * Like `ofSettled`, for a state in which the protocol rests between two events of a run. A conditional property is left out, because
+   * it is checked only once: before the event that exempts it, or else at the end of the run.
+   */
   ofResting(state: S): ViolatedProperty | null
-  /** Whether all these properties are exempt in a run that ends in this state. */
+  /** Whether healing from this state can be skipped, because all these properties are exempt in it and in all later states. */
   isNeedless(state: S): boolean
   /** The names of those that are not exempt in the last state. */
   listChecked(state: S): readonly string[]

@@ -12,7 +12,10 @@ interface Common {
   readonly individual?: string
   /** Ids of the rules that make the property true. In the models of this package, these are rules in `spec/rules`. */
   readonly cites?: readonly string[]
-  /** Set on the form of a property that skips the runs in which it is not guaranteed. Its name selects the form that skips none. */
+  /**
+   * Set on the form of a property that skips the runs in which it is not guaranteed. A user who selects the property by name gets the
+   * other form, which skips no run.
+   */
   readonly isConditional?: true
   /** Set by `unless`: whether the property is not checked in a state. Reports count only the runs that checked it. */
   isSkipped?(state: never): boolean
@@ -46,7 +49,10 @@ export interface Sometimes<S> extends Common {
   readonly kind: "sometimes"
   /** Marks an allowed outcome, such as a lost acks=1 record. It is reported if it happens, but no run has to reach it. */
   readonly isNotice?: true
-  /** For an `exercisedBy`: it is evaluated only where its property is named, which saves time in a check of many properties. */
+  /**
+   * For an `exercisedBy`: it is evaluated only if the user has selected its property by name. That saves time in a
+   * check of many properties.
+   */
   readonly isOnDemand?: true
   reached(before: S, after: S, step: Step): boolean
 }
@@ -167,6 +173,7 @@ export function leadsTo<S>(given: Given<LeadsTo<S>> | LeadsToForEach<S, never>):
 export function listSituations<S>(properties: readonly Property<S>[]): readonly Sometimes<S>[] {
   const all = properties.flatMap(({ exercisedBy }) => (exercisedBy as Sometimes<S> | undefined) ?? [])
   const byName = new Map(all.map((situation) => [situation.name, situation]))
+  // A situation that is among the properties is checked as a goal anyway, so it is not listed a second time.
   for (const { name } of properties) byName.delete(name)
   return [...byName.values()]
 }

@@ -22,6 +22,7 @@ export function recordReads<S extends object>(state: S, run: (state: S) => unkno
       if (typeof key === "symbol" || typeof value === "function") return value
       if (key === "length" && Array.isArray(data) && reads.has(at)) return value
       const path = at === "" ? key : `${at}.${key}`
+      // This part takes the place of its parent in the list. A part that was read before is deleted too, so that it moves to the end.
       reads.delete(at)
       reads.delete(path)
       reads.set(path, value)

@@ -24,7 +24,10 @@ export interface PropertyReport {
   readonly where?: Where
   /** Random only: how many runs reached the goal, or checked the property. A run in which it is exempt does not count. */
   readonly runs?: number
-  /** Random only, for a property with `exercisedBy`: how many runs had that situation. Most built-in properties have it only if they are named. */
+  /**
+   * Random only, for a property with `exercisedBy`: how many runs had that situation. For most built-in properties, it is counted only
+   * if the user has selected the property by name.
+   */
   readonly exercisedRuns?: number
 }
 
@@ -55,6 +58,10 @@ export interface Violation {
 
 /** A limit that ended a part of the check early. */
 export interface BoundHit {
+  /**
+   * `states` is the option `maxStates`, and `stopped` means that `shouldStop` returned true. `statesSeen` ends only the counting of
+   * distinct states in random runs. `constraint` means that the search met states outside the model's constraint.
+   */
   readonly bound: "depth" | "constraint" | "states" | "memory" | "stopped" | "statesSeen"
   /** Set where only the checking of liveness ended early: every state was visited, but not every fair run was checked. */
   readonly of?: "fairRuns"
@@ -166,7 +173,10 @@ export interface ExhaustiveReport extends Common {
  */
 export interface SampleReport {
   readonly states: number
-  /** Whether these are all reachable states, with every order of keys and every constant object that they can have. */
+  /**
+   * Whether the sample has all reachable states, and also each variant of them that code could tell apart: by the order of keys, or by
+   * comparing an object with `===`.
+   */
   readonly isWhole: boolean
 }
 
@@ -190,8 +200,8 @@ export interface GraphReport {
 }
 
 /**
- * How often the model's code ran, and how often it would have run without caching. A resumed search counts only
- * what it did itself.
+ * How often the model's code ran (`asked`), and how often it would have run without caching (`of`). A resumed search
+ * counts only what it did itself.
  */
 export interface LearnedReport {
   readonly asked: number
@@ -211,7 +221,7 @@ export interface Progress {
   readonly frontier: number
   /** Exhaustive only: how often the model's own code has run to find transitions. */
   readonly evaluations?: number
-  /** Exhaustive only: states of fair runs that were checked, once that has begun. */
+  /** Exhaustive only: how many states the liveness check has visited. It is absent before that check of all fair runs begins. */
   readonly fairStates?: number
   /** Set while a decision diagram runs beside the search: the states that it has found. */
   readonly diagramStates?: number

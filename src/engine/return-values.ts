@@ -53,6 +53,7 @@ type DraftOf<S> = Parameters<Action<S>["effect"]>[0]
  */
 export function runEffect<S extends object>(action: Action<S>, draft: DraftOf<S>, choice: unknown): boolean {
   countEffect()
+  // The drafts note here the last value that the effect assigns, and whether it has changed anything.
   assignment.last = undefined
   assignment.hasChanged = false
   const result: unknown = action.effect(draft, choice)
@@ -60,6 +61,7 @@ export function runEffect<S extends object>(action: Action<S>, draft: DraftOf<S>
 }
 
 function adoptReturnedState(draft: object, result: object): boolean {
+  // The value of an assignment, or a draft (which has a backing), was returned by accident.
   if (result === assignment.last || backingOf(result) !== undefined) return false
   if (isPromise(result)) {
     ignoreFailure(result)
@@ -73,7 +75,10 @@ function adoptReturnedState(draft: object, result: object): boolean {
   return true
 }
 
-/** Fails where the keys are nearly right. */
+/**
+ * Whether a returned object has the keys of the state. Fails if they are nearly right. It may lack `rootKey`, which the engine has
+ * added to a model with several initial states.
+ */
 function hasKeysOfState(given: readonly string[], wanted: readonly string[]): boolean {
   const missing = wanted.filter((key) => !given.includes(key) && key !== rootKey)
   const unknown = given.filter((key) => !wanted.includes(key))
@@ -96,7 +101,10 @@ function hasKeysOfState(given: readonly string[], wanted: readonly string[]): bo
   return true
 }
 
-/** What an async effect does after its first `await` fails too; the message about the effect is enough. */
+/**
+ * What an async effect does after its first `await` fails too. That must not become an unhandled rejection, since the
+ * effect is reported anyway.
+ */
 function ignoreFailure(promise: object): void {
   Promise.resolve(promise).catch(() => {})
 }

@@ -14,7 +14,10 @@ import { explore } from "./random/explore.ts"
 import type { ExploreOptions } from "./random/options.ts"
 import { enabledSteps, followSteps, initialState, take } from "./walk.ts"
 
-/** The engines remember results by the identity of a property, so each has one copy. */
+/**
+ * The copies that `demandSituations` has made. The engines remember results by the identity of a property, so each is
+ * copied only once.
+ */
 const demanding = new WeakMap<object, unknown>()
 
 /** The same properties, of which random runs count the situations of the `named` ones. */
@@ -81,6 +84,8 @@ export class SituationWatch<S extends object> {
     for (const state of listInitialStates(model)) this.#see(state, state, noStep)
     const runDepth = Math.min(depth ?? shortcut.depth, shortcut.depth)
     this.probe(model, omitUndefined<ExploreOptions>({ runs: shortcut.runs, depth: runDepth, shouldStop }))
+    // An exhaustive search does not end when all goals are reached, but it does when all properties are violated. So each missing
+    // situation becomes a step property that is violated where the situation occurs.
     const negated = [...this.#missing.values()].map(({ name, says, reached }) =>
       alwaysNext<S>({ name, says, broken: (...step) => (reached(...step) ? {} : null) }),
     )

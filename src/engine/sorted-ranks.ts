@@ -18,11 +18,11 @@ interface RankedItems {
 
 const mutable = Symbol("mutable")
 
-/** A model uses a few sets in turn. */
+/** The arrays of the last calls. There are several, because a model uses a few sets in turn. */
 const recent: readonly RankedItems[] = Array.from({ length: 4 }, () => ({ base: undefined, items: [], ranks: [] }))
 let misses = 0
 
-/** Reads past a draft, which would make a draft of each item. */
+/** The present items of a draft, or any other array as it is. Reading through the draft would make a draft of each item. */
 export const withoutDraft = (items: readonly unknown[]): readonly unknown[] =>
   (draftNodeOf(items)?.latest ?? items) as readonly unknown[]
 
@@ -55,6 +55,7 @@ function replaceRange<T>(list: T[], start: number, end: number, items: readonly 
 
 const isImmutable = (item: unknown): boolean => !isObject(item) || isCanonical(item)
 
+/** A recent array with the same first or last item. If there is none, the recent arrays take turns in being overwritten. */
 function findSimilar(items: readonly unknown[]): RankedItems {
   const [first, last] = [items[0], items[items.length - 1]]
   const similar = recent.find((one) => one.items[0] === first || one.items.at(-1) === last)

@@ -36,7 +36,10 @@ export function unless<S>(given: Property<S>, isExempt: (state: S) => boolean): 
   }
 }
 
-/** The items of an exempt state are not checked, and `each` need not work there. */
+/**
+ * `alwaysForEach` makes invariants that list items with `each`, such as the brokers, and any item exercises them (`needsAnItem`). The
+ * items of an exempt state are not checked, and `each` need not work there. So only the other states count for that situation.
+ */
 const withoutExemptItems = <S>(anItem: Sometimes<S>, isExempt: (state: S) => boolean): Sometimes<S> => ({
   ...anItem,
   reached: (before, after, step) =>

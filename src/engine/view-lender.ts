@@ -51,7 +51,7 @@ export class ViewLender {
 export const lenderFor = ({ components }: { readonly components?: object }): ViewLender =>
   new ViewLender(components === undefined)
 
-/** It is as new as a proxy, and can be cloned, but is slow to make. */
+/** A new object with the getters of a view. Like a proxy it has its own identity, and unlike one it can be cloned. It is slow to make. */
 const copyGetters = <V extends object>(view: V): V =>
   Object.preventExtensions(
     Object.defineProperties(Array.isArray(view) ? [] : {}, Object.getOwnPropertyDescriptors(view)),

@@ -38,7 +38,8 @@ export function listSteps<S>(definition: Action<S>, state: S): readonly EnabledS
   const listed = choices(state)
   if (!isRoot(state) || !Array.isArray(listed) || !Object.isFrozen(listed))
     return stepsOf(definition, sortChoices([...expectList(listed)]))
-  // Each run lists the initial states again, and there may be thousands.
+  // In the root, the choices are the frozen list of initial states. Their steps are cached, because there may be
+  // thousands, and each run lists them again.
   return staticStepsOf(definition, listed)
 }
 
@@ -80,7 +81,7 @@ function freezeChoice<S>({ name }: Action<S>, given: unknown): unknown {
   )
 }
 
-/** It already names its action. */
+/** An error whose message names its action already, so `actionError` passes it on unchanged. */
 class ChoiceError extends QuorateError {}
 
 /** The enabled steps of some actions, in their order. */
@@ -144,7 +145,10 @@ export function take<S extends object>(state: S, { definition, choice }: Enabled
   }
 }
 
-/** Choices that are too many to list each time, with a test of whether a value is one of them. */
+/**
+ * For choices that are too many to list each time. Returns a `choices` function, for which `findStep` calls `includes`
+ * instead of searching the list.
+ */
 export function withMembershipTest<C>(
   list: () => readonly C[],
   includes: (choice: unknown) => boolean,
@@ -165,6 +169,7 @@ export function findStep<S extends object>(
   const definition = actions.find(({ name }) => name === action)
   if (definition === undefined) return undefined
   const includes = membershipTests.get(definition.choices)
+  // The choice is cloned because `stepsOf` freezes it, and it belongs to the caller.
   if (includes !== undefined) return includes(choice) ? stepsOf(definition, [structuredClone(choice)])[0] : undefined
   try {
     for (const step of listSteps(definition, state)) if (sameData(step.choice, choice)) return step

@@ -31,6 +31,7 @@ export function newArrayMethods(itemAt: (node: DraftNode, index: number) => unkn
         start >= 0 &&
         count >= 0 &&
         start + count <= lengthOf(node)
+      // The arguments after the first two are the items to insert.
       const changesLength = count !== given.length - 2
       // Other calls take the slow path through the proxy, which handles odd indices and notices if nothing changes.
       if (!isWithin || !changesLength) return Array.prototype.splice.apply(this, given)
@@ -38,6 +39,7 @@ export function newArrayMethods(itemAt: (node: DraftNode, index: number) => unkn
       return node.modifyItems().splice(...given)
     },
     includes(item: unknown, from?: number) {
+      // An object may be the draft of an item, so it is looked for among the drafts. Any other value needs no drafts.
       return Array.prototype.includes.call(isObject(item) ? this : openNodeOf(this).latest, item, from)
     },
     findIndex(test: Test, self: unknown) {
@@ -67,6 +69,10 @@ export function newArrayMethods(itemAt: (node: DraftNode, index: number) => unkn
   return new Map(Object.entries(methods).map(([name, method]) => [Reflect.get(Array.prototype, name), method]))
 }
 
+/**
+ * The node's own copy of the items, in which `itemAt` replaces an item by its draft. Making the copy does not mark the
+ * node as changed.
+ */
 const itemsOf = (node: DraftNode): unknown[] => node.writable() as unknown as unknown[]
 const lengthOf = (node: DraftNode): number => (node.latest as unknown as unknown[]).length
 

@@ -39,7 +39,7 @@ export class DraftNode {
   /** For a record: the drafts of its parts, as a linked list. The drafts of an array's items are in `latest`. */
   declare lastPart: DraftNode | null
   declare previous: DraftNode | null
-  /** The same by name, once the list is long. */
+  /** The drafts of that list by name. The map is built once the list is long. */
   declare byName: Map<PropertyKey | null, DraftNode> | null
   /** Its name in the parent record. Null when it is not there any more. Whoever makes a draft without a parent may name it. */
   declare name: PropertyKey | null

@@ -6,7 +6,10 @@ import { deepFreeze, isObject } from "../data.ts"
 import { largeRecordMin, noteWrites } from "../large-records.ts"
 import { backingOf, DraftNode, type DraftParts } from "./draft-node.ts"
 
-/** To check so many levels of a frozen value again is quicker than to remember that they were checked. */
+/**
+ * An assigned value that is frozen may have parts that are not. So many levels of it are checked each time, which is quicker than
+ * remembering the result. Deeper parts go to `deepFreeze`, which remembers.
+ */
 const levelsChecked = 4
 
 /** Large records are remembered at any level, because each server of a cluster is often assigned the same one. */
@@ -55,7 +58,10 @@ export function finishValue(value: object, old: unknown): unknown {
 }
 
 const partOf = (old: unknown, name: PropertyKey): unknown => (isObject(old) ? (old as DraftParts)[name] : undefined)
-/** After an insertion or a removal, the other items are next to where they were. */
+/**
+ * Finishes the new items of an array. An item that the old array has at the same index needs no work, and neither does one that an
+ * insertion or a removal has moved by one index.
+ */
 function finishItems(items: DraftParts & unknown[], old: unknown): void {
   const before = Array.isArray(old) ? [...old] : []
   for (let index = 0; index < items.length; index += 1) {

@@ -34,7 +34,7 @@ export function listBrokerIds({ brokers, spareBrokers, brokerIds = upTo(brokers)
   return { initial, spare }
 }
 
-/** The same in one list. It is in ascending order too, although a spare broker can have the smallest id. */
+/** The initial and the spare brokers in one list. It is in ascending order, although a spare broker can have the smallest id. */
 export function listAllBrokerIds(kafka: BrokerCounts): readonly BrokerId[] {
   const { initial, spare } = listBrokerIds(kafka)
   return sortIds([...initial, ...spare])

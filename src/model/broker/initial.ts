@@ -36,6 +36,7 @@ export function assignmentFunction({ behaviour, stripesReplicas }: Kafka): typeo
   return (...rest) => (stripesReplicas ? stripingOf(behaviour) : assignOverRacks)(racks, ...rest)
 }
 
+/** KRaft's assignment over racks. `racksAdvanceTogether` selects the slightly different one with which older runs were stored. */
 export const stripingOf = ({ racksAdvanceTogether }: Kafka["behaviour"]): typeof stripeOverRacks =>
   racksAdvanceTogether ? stripeEachAlone : stripeOverRacks
 
@@ -50,7 +51,11 @@ interface InitialTopic extends NumberedTopic {
   readonly assignment: readonly (readonly BrokerId[])[]
 }
 
-/** The topics that exist at the start, with the replicas of each partition. */
+/**
+ * The topics that exist at the start, with the replicas of each partition. Unless a topic has a `startIndex`, it begins one
+ * broker after the topic before it. With racks, the assignment counts in the `order` that alternates between them, so the index
+ * is translated to that order.
+ */
 export function initialTopics(kafka: Kafka): readonly InitialTopic[] {
   const brokers = kafka.initialBrokers
   const { racks } = kafka.behaviour

@@ -217,8 +217,8 @@ const settings = [
 
 const unused = [...listUnusedKeys("kafka"), ...listUnusedKeys("kafka.topics.*", topicSettings)]
 
-/** The same for a cluster with ZooKeeper. */
+/** All settings of a cluster with ZooKeeper: the modelled ones, and then those that are only accepted. */
 export const settingsWithZooKeeper = [...settings, ...withZooKeeper, ...unused]
 
-/** The same for a cluster with KRaft. */
+/** All settings of a cluster with KRaft, in the same order. */
 export const settingsWithKraft = [...settings, ...withoutZooKeeper, eligibleLeaderReplicas, ...unused]

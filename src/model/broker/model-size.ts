@@ -4,7 +4,8 @@ import type { Kafka } from "./config.ts"
 
 /** A larger model would take minutes to build. Only a stored trace or a direct call gets here without a reduction. */
 export function checkModelSize({ initialBrokers, userPartitions }: Kafka): void {
-  // A reduced cluster can also get new topics and partitions.
+  // A reduced cluster can exceed `modelSize` by its new topics and partitions. A new topic can need up to 7 further brokers, which
+  // is the largest replication factor.
   if (initialBrokers.length <= modelSize.brokers + 7 && userPartitions.length <= 2 * modelSize.partitions) return
   throw new QuorateError(
     "BAD_SPEC",

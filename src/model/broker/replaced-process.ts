@@ -62,6 +62,7 @@ export function replaceProcess<S extends DataPlane>(
   Object.assign(plane.clientChannels, Object.fromEntries(requests))
   if (old.clients.length > 0) plane.replaced?.push(old as Draft<ReplacedProcess>)
 
+  // Nothing is left of any replica on the new machine. The history records this loss with the cause `secondBroker`.
   loseData(kafka, plane, withOthersInSync(processes.metadata(draft), broker), broker, () => null, "secondBroker")
   for (const name of Object.keys(old.replicas)) plane.replicas[name] = null
   plane.checkpoints[broker] = {}

@@ -36,7 +36,8 @@ export function withExpiredMetadata<S extends DataPlane>(state: S): S {
  * a second run lets the client refresh it.
  */
 export function runUntilSettled<S extends DataPlane>(model: Model<S>, rules: Rules, from: S): S {
-  // Not `heal`, because the shrinker limits that while it builds smaller clusters.
+  // `isFairIn({})` selects the protocol and all repairs. The engine's `heal` would run the same actions, but it obeys a step limit
+  // that the shrinker lowers while it builds smaller clusters. The tracker only saves calls of guards.
   const actions = model.actions.filter(isFairIn({}))
   const limits = { tracker: trackerIfLarge(model) }
   const { state, settled, steps } = runFairly(actions, from, settlingStepsMax, limits)

@@ -58,7 +58,7 @@ export interface BrokerState {
   readonly brokerEpoch: number | null
   /** Whether it is registered and accepts no requests yet, as with KRaft until it may lead. */
   readonly isStarting?: true
-  /** The session in which this process has registered last. It may replace that registration. */
+  /** Only with ZooKeeper: the session in which this process has registered last. It may replace that registration. */
   readonly registeredSession: number | null
   /** The largest controller epoch in a request that it has accepted. */
   readonly controllerEpoch: number
@@ -71,7 +71,10 @@ export interface BrokerState {
   readonly isrUpdates: Readonly<Record<PartitionName, IsrUpdate>>
   /** Whether it already writes high watermarks to disk. */
   readonly checkpoints: boolean
-  /** Controlled shutdown in progress: the attempts left, and the controller that has the last request. */
+  /**
+   * Null unless a controlled shutdown is in progress. With ZooKeeper, it has the attempts left, and the controller that was
+   * asked last.
+   */
   readonly shutdown: { readonly attempts: number; readonly asked: BrokerId | null } | null
   /** `min.insync.replicas` of each topic, as it has last read it. */
   readonly minInsyncReplicas: Readonly<Record<TopicName, number>>

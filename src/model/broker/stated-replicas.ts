@@ -12,7 +12,10 @@ export const replicationFactorMax = 7
 
 const defaults = { partitions: 1, replicationFactor: 3 } as const
 
-/** The key `replicas` of a topic. */
+/**
+ * The key `replicas` of a topic. Elsewhere a user can write a single value for a list. `needsList` forbids that for the inner
+ * lists, where it would be ambiguous.
+ */
 export const statedReplicas = z
   .array(z.array(z.int().min(0)).min(1).max(replicationFactorMax).meta({ needsList: true }))
   .min(1)

@@ -21,7 +21,8 @@ export function planClusterSweep(
   const withPrompt = (...groups: readonly string[]) => ({
     prompt: [...new Set([...prompt, "clients", "checkpoints", ...groups])].sort(),
   })
-  // A transaction can be torn only if it has several partitions.
+  // With transactions, all partitions stay, because a transaction can be torn only if it has several. `answers` and `verification`
+  // are the values of `prompt` for the work of their coordinators and leaders.
   if (transactions !== undefined)
     return {
       about: "in one transaction",

@@ -23,7 +23,10 @@ export function findElectionError(kafka: ElectionKeys): string | undefined {
   return `expected the same unclean.leader.election.enable for all topics, found true for ${on[0]} and false for ${off[0]}; the model has one value, so describe these topics in separate files`
 }
 
-/** As in Kafka, the topics' value outranks that of the brokers. */
+/**
+ * As in Kafka, the topics' value outranks that of the brokers. So if every topic differs from `kafka.uncleanElection`, that key
+ * is flipped.
+ */
 export function withTopicElections<Config extends { readonly kafka: ElectionKeys }>(config: Config): Config {
   const { on, off } = splitTopics(config.kafka)
   const other = config.kafka.uncleanElection === "on" ? "off" : "on"

@@ -132,6 +132,8 @@ function findTopicConflicts(topics: Topics): readonly ConfigError[] {
     return [{ path: [], message }]
   }
   const names = Object.keys(topics)
+  // A later entry of a map replaces an earlier one. With the names reversed, each metric maps to its first topic, so the later ones
+  // fail.
   const byMetric = new Map(names.toReversed().map((name) => [metricName(name), name]))
   return names.flatMap((name) => {
     // Every object inherits names such as `constructor`, so such a topic would always seem to exist.

@@ -15,7 +15,11 @@ type Sizes = Pick<Kafka, "brokers" | "partitions">
 /** Seven brokers have 13,699 arrangements, and twelve have over a billion. */
 const arrangedBrokersMax = 7
 
-/** They can be very many, so they are listed only on demand. `key` is the setting that has asked for them. */
+/**
+ * Every partition with every list of replicas. They can be very many, so they are listed only on demand, and the engine gets a
+ * test with which it can check one given choice without the list. `key` is the setting that the error names if there are too
+ * many.
+ */
 export const freeTargets = (kafka: Sizes, key: string): (() => readonly FreeTarget[]) =>
   withMembershipTest(
     () => listFreeTargets(kafka, key),

@@ -40,7 +40,10 @@ export const isAlive = (kafka: Kafka, state: Visible<DataPlane>, name: ProcessNa
     state.clientChannels[link]?.some((message) => "value" in message && message.value === request.value),
   ) || mayStillBeAcknowledged(kafka, state, request)
 
-/** A broker reads the next request of a connection only after it has answered the last one (SocketServer mutes the channel). */
+/**
+ * A broker reads the next request of a connection only after it has responded to the last one (SocketServer mutes the channel).
+ * A request that waits while the ISR is too small does not count, because the model lets such a request time out.
+ */
 export const isMuted = (kafka: Kafka, state: Visible<DataPlane>, name: ProcessName, broker: BrokerId): boolean =>
   kafka.partitions.some((partition) => {
     const leadership = state.replicas[replicaName(broker, partition)]?.leadership

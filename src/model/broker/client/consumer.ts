@@ -130,7 +130,10 @@ export function completeValidation(
   }
 }
 
-/** Gives up a position. The consumer continues where auto.offset.reset says. */
+/**
+ * Gives up a position. The consumer continues where auto.offset.reset says. `earliest` is the log start offset, or 0 if the
+ * response does not tell it. For `latest`, the position is removed, so that the consumer looks it up.
+ */
 export function resetOffset(
   kafka: Kafka,
   client: Draft<KafkaClientState>,

@@ -24,9 +24,12 @@ export function updateMetadata(kafka: Kafka, client: Draft<KafkaClientState>, re
     const before = known?.partitions[partition]
     return [partition, before !== undefined && isOlder(kafka, next, before) ? before : next] as const
   })
+  // Some releases also remember the leader epochs of partitions that the response lacks. By the current rules, there are none.
   const partitions = { ...epochsOfUnmentioned(kafka, known), ...Object.fromEntries(newest) }
   const metadata = copyMetadata({ brokers: response.brokers, partitions })
   if (throwsForUnlistedLeader(kafka, client, metadata, response)) return
+  // The consumer forgets the follower that a replaced leader has named, and the producer gives up its batches for missing
+  // partitions.
   forgetPreferred(client, metadata)
   client.metadata = metadata
   dropMissing(client, response)
@@ -58,6 +61,7 @@ export function needsMetadata(kafka: Kafka, state: Visible<DataPlane>, name: Pro
   if (client === undefined || client.stale || client.metadata === null) return true
   const metadata = state.metadata[broker]
   if (metadata === undefined) return false
+  // The consumer was sent to a follower that its metadata lacks, and that this broker knows.
   if (findsFollower(kafka, client, metadata)) return true
   const { partitions } = metadata
   for (const partition in partitions) {

@@ -74,6 +74,8 @@ export function producerState<Marker>(
     if (!isComplete && sequence !== undefined)
       batches.push({ epoch, sequence: sequence - delta, count: delta + 1, offset: offset - delta })
   }
+  // The loop visits only the last entry of each batch, and then skips its `offsetDelta` earlier ones. If it finds a record of a
+  // transaction before it finds any marker of the producer, that transaction is open.
   const first = findFirstKept(log)
   for (let offset = log.length - 1; offset >= first && (!isComplete || (isOpen && !lastMarker)); offset -= 1) {
     const { producer, content, offsetDelta = 0 } = log[offset] ?? {}

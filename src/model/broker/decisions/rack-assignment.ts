@@ -52,7 +52,10 @@ export function assignOverRacks(
   })
 }
 
-/** Hands out some brokers of a rack for one partition. It begins one broker later for each partition that asks it. */
+/**
+ * Returns a function that hands out the brokers of a rack one by one, and undefined when none is left. Its `epoch` is no leader
+ * epoch: it identifies the partition that asks. Each new partition gets all brokers again, and begins one broker later.
+ */
 function createRotation(brokers: readonly BrokerId[], first: number): (epoch: number) => BrokerId | undefined {
   let [offset, taken, lastEpoch] = [first, 0, 0]
   return (epoch) => {
@@ -62,9 +65,10 @@ function createRotation(brokers: readonly BrokerId[], first: number): (epoch: nu
 }
 
 /**
- * With KRaft, the racks take turns for all replicas, and each partition begins one rack later. A rack gives its active
- * brokers first, and then its fenced ones, so a rack that is down gets replicas too. The first replica is always active.
- * Source: StripedReplicaPlacer. `start` stands for its random offsets, and its shuffles leave the order as it is.
+ * With KRaft, the racks take turns for all replicas, and each partition begins one rack later. A rack gives its active brokers
+ * first, and then its fenced ones, so a rack that is down gets replicas too. The first replica is always active. Source:
+ * StripedReplicaPlacer. `start` stands for its random offsets, and its shuffles leave the order as it is. The `leading` rack is
+ * the first in turn that has an active broker. It gives the first replica, and so skips the first round.
  */
 export function stripeOverRacks(
   racks: Racks,

@@ -33,7 +33,10 @@ export function assignReplicas(
   })
 }
 
-/** The shift of a partition's followers. */
+/**
+ * The shift of a partition's followers. From `firstPartition` on, it grows by one at each positive multiple of the number of
+ * `brokers`.
+ */
 export const shiftOf = (partition: number, brokers: number, { shift, firstPartition }: AssignmentStart): number =>
   shift + Math.floor(partition / brokers) - Math.max(0, Math.floor((firstPartition - 1) / brokers))
 

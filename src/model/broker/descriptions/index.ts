@@ -109,7 +109,10 @@ const describeStoppedBrokers = (before: DataPlane, after: DataPlane, action: str
     )
     .map((id) => ({ who: `broker ${id}`, does: describeEnd(action, after, id) }))
 
-/** The broker of a combined node ends with its controller. */
+/**
+ * How a broker has ended in a step other than `CrashBroker`. The broker of a combined node crashes with its controller. With
+ * KRaft, `stoppedCleanly` is null if the broker has left no clean shutdown file.
+ */
 function describeEnd(action: string, after: DataPlane, broker: BrokerId): string {
   const { followers } = after as { readonly followers?: Readonly<Record<BrokerId, { stoppedCleanly: unknown }>> }
   if (action === "FailDisk") return "halts"

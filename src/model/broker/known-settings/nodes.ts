@@ -18,7 +18,11 @@ export function resolveDirectories({ omitted, at, isGiven }: SettingFacts): Sett
   return { set: { "kafka.logDirectories": 1 } }
 }
 
-/** Gives the quorum the size and the level of detail that its description needs. */
+/**
+ * Gives the quorum the size and the level of detail that its description needs, but sets no key that the user has given. A
+ * quorum with racks, or with another size than the default of 3, needs voters, which `grain: log` lacks. With `combined: true`
+ * every broker is a controller, as far as `votersMax` allows.
+ */
 export function resolveQuorum({ omitted, at, isGiven, written }: SettingFacts): SettingOutcome {
   if (omitted === undefined) return {}
   const [metadataDir] = splitList(written("metadata.log.dir") ?? "")

@@ -119,13 +119,14 @@ function hasStored(
   if (holds(candidate)) return true
   if (leadership === null) return false
   const isInSync = maximalIsr(leadership).includes(broker)
+  // The history knows a lost copy by the record's value, or by null if retention had deleted the record by then.
   const hasLostCopy = [{ value }, null].some((entry) =>
     state.history.lostCopies?.[recordKey({ topicId, partition }, offset, entry)]?.includes(broker),
   )
-  // A leader cannot know of that loss. It has no reason to count the copy once the broker has left its ISR.
+  // A leader cannot know that a disk has lost the copy, so the copy counts while the broker is in the leader's ISR.
   if (hasLostCopy && isInSync) return true
-  // The retry of a record from an earlier epoch is acknowledged without a new fetch.
-  // The last case is a replica that was deleted since. It counts if the leader knows that it had the record.
+  // The last case is a replica that was deleted since. It counts if the leader knows that it had the record: by its fetch, or
+  // because it is in sync and the record is from an earlier epoch, whose retry is acknowledged without a new fetch.
   const hasFetched = (leadership.followers[broker] ?? 0) > offset || (isInSync && offset < leadership.startOffset)
   return candidate?.topicId !== topicId && hasFetched
 }

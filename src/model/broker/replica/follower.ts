@@ -37,6 +37,7 @@ export function becomeFollower(
   rejectWaitingProduces(draft, broker, next.partition)
   replica.leadership = null
   truncateFollower(kafka, replica, { follower: broker, partition: next.partition }, { reason: "newLeaderEpoch" })
+  // Only in old releases: the leader's fetcher thread has died of an error, so this partition is never fetched.
   if (isThreadDead(kafka, draft, broker, { ...next, formerLeader: before.leader })) {
     replica.fetcher = { state: "failed", awaiting: false }
     return

@@ -26,7 +26,10 @@ export const producerSnapshot = (
 export const distrustsDeletedEpochs = ({ deletedLastEpoch }: BrokerBehaviour): boolean =>
   deletedLastEpoch === "startsOver"
 
-/** The leader's part of that fix. */
+/**
+ * The leader's part of that fix: it rejects a fetch at its log start if its epoch cache has nothing as old as the follower's
+ * last epoch.
+ */
 export function rejectsDeletedEpoch(
   behaviour: BrokerBehaviour,
   replica: Replica,

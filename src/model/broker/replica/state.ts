@@ -114,7 +114,7 @@ export interface Replica {
   /** The leader that the last LeaderAndIsr named, and its epoch. The epoch is −1 before the first one. */
   readonly leader: BrokerId | null
   readonly leaderEpoch: number
-  /** The version of the partition's state node that belongs to them. */
+  /** The epoch of the partition's state that the replica knows. With ZooKeeper, it is the version of the state node. */
   readonly partitionEpoch: number
   readonly replicas: readonly BrokerId[]
   readonly leadership: Leadership | null

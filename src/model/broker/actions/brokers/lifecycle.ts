@@ -63,6 +63,8 @@ export function lifecycleActions<S extends DataPlane>(kafka: Kafka, processes: B
     effect: (draft, { broker }) => processes.start(draft, broker),
   })
 
+  // After a power failure, each log lacks its last batch. `loseData` takes a function that returns what is left of a replica. If
+  // every record is flushed, `canLoseTail` holds only under an old bug that lost flushed segments. No property exempts that loss.
   const restartBrokerWithoutTail = action<S, Choice>("RestartBrokerWithoutTail", {
     kind: "fault",
     spends: "lostTails",
@@ -85,6 +87,7 @@ export function lifecycleActions<S extends DataPlane>(kafka: Kafka, processes: B
     },
   })
 
+  // Here nothing is left of any replica, so that function returns null.
   const restartBrokerWithoutDisk = action<S, Choice>("RestartBrokerWithoutDisk", {
     kind: "fault",
     spends: "lostDisks",
@@ -121,7 +124,10 @@ export function lifecycleActions<S extends DataPlane>(kafka: Kafka, processes: B
   return [crashBroker, restartBroker, restartBrokerWithoutTail, restartBrokerWithoutDisk, addBroker, removeBroker]
 }
 
-/** What becomes of a broker's replicas, metadata and connections when its process stops. */
+/**
+ * What becomes of a broker's replicas, metadata and connections when its process stops. A replica loses all but its log at the
+ * stop already (`resetAfterRestart`), so that a start has nothing to reset.
+ */
 export function stopServing(
   kafka: Kafka,
   draft: Draft<DataPlane>,

@@ -76,8 +76,9 @@ export function receiving(
 }
 
 /**
- * The same for an action whose guard asks only on which of a follower's links a partition has a message. The choices
- * must be each partition of each broker.
+ * Like `receiving`, this only speeds up an action. Its guard must depend on the channels only through the peers with which a
+ * follower has a message about a partition in flight. For each partition, `peers` has that set as a number with one bit for each
+ * broker, and the engine calls the guard again when the number changes. The choices must be each partition of each broker.
  */
 export function watchingLinks({ brokers, partitions }: Kafka, definition: Action<DataPlane>): Action<DataPlane> {
   const positions = new Map(partitions.map((partition, position) => [partition, position]))

@@ -87,7 +87,11 @@ const budgets = sharedBudgets.extend({
   failedEvents: ofZooKeeperMode,
 })
 
-/** Configuration of the model `kraft`. */
+/**
+ * Configuration of the model `kraft`. Its `overwrite` steps derive keys from others: `combined` sets the grain, `staticQuorum`
+ * sets the voters' identity, each rack becomes one of the `sites`, the topics' own unclean election setting replaces the
+ * cluster's, and the budgets of transactions get their defaults.
+ */
 export const kraftClusterConfig = z
   .strictObject({
     kraft: kraftBehaviour.prefault({}).describe("The behaviour of the controllers"),

@@ -11,13 +11,14 @@ const known = new WeakMap<MetadataImage, StoredMetadata>()
 /** The committed metadata, as the properties of every cluster read it. */
 export const metadataInLog = (state: KraftCluster): StoredMetadata => toStoredMetadata(committedVersion(state).metadata)
 
-/** Any version of the metadata in the same form. */
+/** Converts any version of the metadata, committed or not. */
 export function toStoredMetadata(metadata: MetadataImage): StoredMetadata {
   const found = known.get(metadata) ?? convertMetadata(metadata)
   known.set(metadata, found)
   return found
 }
 
+/** With KRaft, brokers get no controller epoch, and no topic is ever marked for deletion. So those two fields are constant. */
 function convertMetadata({ brokers, topics, partitions }: MetadataImage): StoredMetadata {
   const unfenced = Object.entries(brokers).filter(([, { isFenced }]) => !isFenced)
   return {

@@ -97,7 +97,10 @@ const promptActions: Readonly<Record<KraftClusterConfig["prompt"][number], reado
   ],
 }
 
-/** The crash of the active controller. Without voters, it is a failover that loses the uncommitted records. */
+/**
+ * The crash of the active controller. Without voters, it is a failover that loses the uncommitted records. That is the action
+ * `ChangeController`, whose choice `keeps` is the last offset that survives.
+ */
 function findControllerCrash({ kraft, sites }: KraftClusterConfig, state: KraftCluster): SiteCrash | undefined {
   // A rack lists the process `controller` only so that its network partitions include it, and not to crash it.
   if (!hasActiveController(sites)) return undefined
@@ -133,6 +136,8 @@ export function kraftCluster(config: KraftClusterConfig, rules: Rules = {}): Mod
     ...(config.cutLinks === "heal" ? [healLink<KraftCluster>({ links })] : []),
     cutLink<KraftCluster>(network),
   ]
+  // `withShutdownOrder` allows a controlled shutdown only when the setting `shutdowns` does. `withSites` adds the faults of whole
+  // sites and racks. In the sites that it gets, the process `controller` belongs to the rack with a majority of the voters.
   const actions = inFixedOrder(
     withSites(
       withShutdownOrder(single, config.shutdowns, kafka),
@@ -143,8 +148,9 @@ export function kraftCluster(config: KraftClusterConfig, rules: Rules = {}): Mod
     ),
     kraftSchedule,
   )
-  // The model is built in layers. `plain` starts cold and has the cluster's own actions, `cold` adds transactions and a
-  // user's changes, and the result has the configured start state and `prompt`. A sole voter leads from its start.
+  // The model is built in layers. `plain` starts cold and has the cluster's own actions, `cold` adds transactions and a user's
+  // changes, and the result has the configured start state and `prompt`. If controller 1 is the only voter, it leads from its start.
+  // Where an operator changes a static quorum, the spare controllers are down until they are listed.
   const formatted = coldStart(config, kafka, voters)
   const started = voters.length === 0 ? formatted : applyEffect(formatted, (draft) => leadIfAlone(kraft, draft, 1))
   const plain: Model<KraftCluster> = {
@@ -164,7 +170,8 @@ export function kraftCluster(config: KraftClusterConfig, rules: Rules = {}): Mod
     [...config.prompt.flatMap((kind) => promptActions[kind]), ...promptDiskReports(config)],
     cold,
   )
-  // The start state is computed without joint ISR changes, because saved traces begin at that state.
+  // The start state is computed without joint ISR changes, because saved traces begin at that state. `beforeInput` also keeps a
+  // transactional application from reading its input before the run.
   const starting = { ...cold, actions: cold.actions.filter(({ name }) => name !== "ShrinkIsrJointly") }
   const atRest = computeStartState(config.start, beforeInput(starting), kafka, startBroker)
   const initial =
@@ -172,7 +179,10 @@ export function kraftCluster(config: KraftClusterConfig, rules: Rules = {}): Mod
   return withTiming({ ...cold, initial }, prompt, config.late)
 }
 
-/** For `start: created`. With ZooKeeper, the first controller already gives each partition to its first replica. */
+/**
+ * For `start: created`: the controller creates the topics once all brokers are active, so that the first replica of each
+ * partition leads. The ZooKeeper mode needs no such step, because its first controller elects those replicas anyway.
+ */
 const withNewTopics = ({ kafka, rules }: Kraft, state: KraftCluster): KraftCluster =>
   applyEffect(state, (draft) => {
     for (const { settings, ...topic } of initialTopics(kafka)) {

@@ -63,7 +63,8 @@ function listBrokerRules(kraft: Kraft): Readonly<Record<string, NodeRule>> {
       followController(kraft, draft, node)
     },
   }
-  // The node always has metadata to lose, even if its broker has no record.
+  // For the loss of a disk that both roles share. The guard is replaced, because the node always has metadata to lose, even if its
+  // broker has no record. `formatController` starts the controller on a newly formatted disk.
   const losesMetadata: NodeRule = {
     guard: (state, node) =>
       (state.budgets.lostDisks ?? 0) > 0 &&
@@ -197,7 +198,7 @@ export function ofControllersInNodes(kraft: Kraft, actions: readonly KraftAction
   return [...joined, stopController(kraft)]
 }
 
-/** The same for the brokers' actions. */
+/** The brokers' actions, for a cluster in which some brokers share their process with a controller. */
 export function ofBrokersInNodes(kraft: Kraft, actions: readonly KraftAction[]): readonly KraftAction[] {
   if (kraft.nodes.length === 0) return actions
   const rules = listBrokerRules(kraft)

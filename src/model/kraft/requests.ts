@@ -40,6 +40,7 @@ export function administer(
 const partitionOf = (topic: TopicName, { partition = 0 }: { readonly partition?: number }): string =>
   partitionName(topic, partition)
 
+/** The metadata after a request, or its error. To add a partition without given replicas, the controller is asked to place 1 itself. */
 function decide(
   { kafka, rules }: Kraft,
   state: KraftCluster,

@@ -121,7 +121,10 @@ export interface MetadataFollower {
   readonly unreported?: ReplicaTopicIds
   /** Stands for the ids of its log directories: how often its disks were replaced. Absent if never. */
   readonly disk?: number
-  /** Whether it has got a new disk since it last registered. The rules go by `disk`, because a registration can be lost. */
+  /**
+   * Whether it has got a new disk since it last registered. No rule reads it: they go by `disk`, because a registration can be
+   * lost.
+   */
   readonly hasNewDisk?: true
 }
 

@@ -52,6 +52,7 @@ export function brokerActions(kraft: Kraft): Action<KraftCluster>[] {
     },
   })
 
+  // With KRaft it matters only that `shutdown` is not null. Its fields `attempts` and `asked` are for the ZooKeeper mode.
   const shutDownBroker = action<KraftCluster, Choice>("ShutDownBroker", {
     kind: "workload",
     spends: "controlledShutdowns",

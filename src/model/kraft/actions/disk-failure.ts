@@ -27,8 +27,10 @@ export function diskFailureActions(kraft: Kraft): Action<KraftCluster>[] {
     if (follower) follower.hasFailedDisk = true
   })
 
-  // The heartbeat that first reports the failed directory. It is possible while the registration's `offline` replicas
-  // differ from the broker's, unless that heartbeat would begin or end a shutdown, or make the controller throw.
+  // The heartbeat that first reports the failed directory. It is possible while the registration's `offline` replicas differ from
+  // the broker's, unless that heartbeat would begin or end a shutdown, or make the controller throw. `withOfflineDirectories` only
+  // notes the replicas in the registration, and `withOffline` also takes them out of their ISRs. If the same heartbeat unfences the
+  // broker, `withBothChanges` applies the records of the two decisions one after the other.
   const report = action<KraftCluster, { readonly broker: BrokerId }>("ReportOfflineReplicas", {
     kind: "protocol",
     cites: [rule, "kraft.unfencing-report"],

@@ -64,13 +64,20 @@ const whileActive = (
     ? actions
     : actions.map((one) => ({ ...one, guard: (state, choice) => isActive(state) && one.guard(state, choice) }))
 
-/** The actions of the quorum, the controller, the brokers, the clients and the administrators. */
+/**
+ * The actions of the quorum, the controller, the brokers, the clients and the administrators. `voters` is empty with `grain:
+ * log`. The two functions `of…InNodes` make the roles of a combined node stop and start together.
+ */
 export const kraftActions = (kraft: Kraft, budgets: Budgets, voters: readonly VoterId[]): Action<KraftCluster>[] => [
   ...checkpointActions(kraft.kafka),
   ...(voters.length === 0 ? quorumActions(kraft) : ofControllersInNodes(kraft, votersActions(kraft, voters, budgets))),
   ...ofBrokersInNodes(kraft, listOtherActions(kraft, budgets, voters)),
 ]
 
+/**
+ * `withReplacedBrokers` lets clients reach the old process of a broker whose id a second process has taken. `withFollowUpSteps`
+ * leaves out the report of a failed disk if no disk can fail.
+ */
 const listOtherActions = (kraft: Kraft, budgets: Budgets, voters: readonly VoterId[]): Action<KraftCluster>[] => [
   ...sessionActions(kraft),
   ...brokerActions(kraft),

@@ -63,7 +63,10 @@ export const removeReplica = (kraft: Kraft): Action<KraftCluster> =>
       target.length > 1 && target.includes(broker) ? target.filter((other) => other !== broker) : undefined,
   )
 
-/** An administrator gives a partition any replicas, in any order. */
+/**
+ * An administrator gives a partition any replicas, in any order. `freeTargets` lists all those choices, or fails with the name
+ * of this budget if there are too many.
+ */
 export const reassignPartition = (kraft: Kraft): Action<KraftCluster> =>
   reassignmentAction(
     kraft,

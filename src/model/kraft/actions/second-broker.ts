@@ -7,7 +7,11 @@ import type { Kraft } from "../kraft.ts"
 import type { KraftCluster } from "../state.ts"
 import { isLockedOut, register } from "./registration.ts"
 
-/** A second process starts with the id of a running broker. The controller rejects it while the first process has a session. */
+/**
+ * A second process starts with the id of a running broker. The controller rejects it while the first process has a session. A
+ * rejected start is a step too, which only spends the budget. After an accepted one, the first process keeps serving its
+ * clients.
+ */
 export const startSecondBroker = (kraft: Kraft): Action<KraftCluster> =>
   action<KraftCluster, { readonly broker: BrokerId }>("StartSecondBroker", {
     kind: "fault",

@@ -30,6 +30,7 @@ function withNewTopic(
   if (metadata.topics[topic] !== undefined || startIndex >= activeBrokers(kafka, metadata).length) return undefined
   const config = topicConfig(kafka, topic)
   const { replicas, replicationFactor } = config
+  // A topic that states its `replicas` has only one placement, so only the choice with `startIndex` 0 creates it.
   if (replicas && (startIndex > 0 || !isValidAssignment(metadata, replicas, replicationFactor))) return undefined
   const assignment =
     replicas ?? placeReplicas(kafka, metadata, config, { startIndex, shift: startIndex, firstPartition: 0 })

@@ -47,6 +47,7 @@ function withIndexedPartitionsChanged(
       ? { isr: isr.filter((member) => member !== broker), stoppedUncleanly, without: broker }
       : undefined,
   )
+  // Kafka writes the change of a partition once for each entry in the index, so stale entries raise its epochs further.
   return withRepeatedChanges(metadata, after, broker)
 }
 

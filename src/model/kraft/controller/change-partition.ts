@@ -25,6 +25,7 @@ export interface PartitionChangeContext {
   readonly hasElr: boolean
   readonly partition: string
   readonly rules: KraftBehaviour & { readonly replaced?: Rules }
+  /** More input for a user's rule `electLeader`. Only an extension gets it. */
   readonly extendedInput?: Pick<ExtendedElectLeaderInput, "brokerEpochs"> | undefined
 }
 
@@ -99,6 +100,7 @@ function electLeader(
 /**
  * The partition after a change, or null where nothing changes. Every change of a partition is made here, and in this order:
  * complete a reassignment, find the eligible replicas, elect, and raise the epochs (PartitionChangeBuilder).
+ * `withOlderLastLeader` returns the last leader that it is given, except in old releases that noted another one.
  */
 export function changePartition(
   before: PartitionRegistration,

@@ -20,7 +20,7 @@ export const failsToRegister = (
   (listsDeletedTopic(metadata, broker) && endsEligibility(rules, incarnation)) ||
   electsRemovedLastLeader(metadata, () => applyRegistration(rules, metadata, broker, incarnation))
 
-/** The same for each heartbeat that would unfence a broker. */
+/** Whether the controller throws at each heartbeat that would unfence a broker. */
 export const failsToUnfence = (rules: ControllerRules, metadata: MetadataImage, broker: BrokerId): boolean =>
   electsRemovedLastLeader(metadata, () => unfenceBroker(rules, metadata, broker))
 
@@ -29,8 +29,8 @@ export const hasRemovedLastLeader = ({ lastLeader, replicas }: PartitionRegistra
   lastLeader !== null && !replicas.includes(lastLeader)
 
 /**
- * If such a broker is active and next in line, the controller looks for the directory of a replica that does not exist, and throws
- * (PartitionChangeBuilder.canElectLastKnownLeader, LeaderAcceptor).
+ * Whether a decision would elect a removed last leader that is active. Kafka's controller then looks for the directory of a
+ * replica that does not exist, and throws (PartitionChangeBuilder.canElectLastKnownLeader, LeaderAcceptor).
  */
 const electsRemovedLastLeader = (metadata: MetadataImage, decide: () => MetadataImage): boolean =>
   Object.entries(metadata.partitions).some(([name, partition]) => {

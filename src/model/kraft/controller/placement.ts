@@ -30,6 +30,8 @@ export function placeReplicas(
   const onFenced = fenced.slice(0, Math.max(0, replicationFactor - active.length))
   if (active.length === 0 || active.length + onFenced.length < replicationFactor) return undefined
   const { racks, replicaAssignment } = kafka.behaviour
+  // With racks, KRaft's own placement handles the fenced brokers too. Without racks, or under the mutant `withRepetition`, the
+  // active brokers get their replicas first, and the fenced ones are appended.
   if (racks !== undefined && replicaAssignment !== "withRepetition")
     return stripingOf(kafka.behaviour)(racks, active, partitions, replicationFactor, start, fenced)
   const onActive = assignmentFunction(kafka)(active, partitions, replicationFactor - onFenced.length, start)

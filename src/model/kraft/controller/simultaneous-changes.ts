@@ -24,6 +24,7 @@ function overwrite(
   const changed = Object.entries(next).filter(
     ([field, value]) => !sameData(value, old[field as keyof PartitionRegistration]),
   )
+  // A record that raises the leader epoch names its leader, even if that is the one from `old`. So it overwrites the first record's.
   const namesLeader = next.leaderEpoch > old.leaderEpoch
   return {
     ...partition,

@@ -117,6 +117,7 @@ function withPartitions(
     return [partition, newPartition(rules, metadata, partition, replicas)] as const
   })
   const created = { ...metadata, partitions: withValues(metadata.partitions, added) }
+  // The new partitions had no replicas before, so each of their replicas gets the default log directory.
   return added.reduce((now, [partition]) => withDefaultDirectories(rules, now, partition, []), created)
 }
 

@@ -15,6 +15,8 @@ import { controllerName, newVoter, type VoterId } from "./voters.ts"
 
 /** Everything that the controllers do among themselves. */
 export function votersActions(kraft: Kraft, ids: readonly VoterId[], budgets: Budgets): Action<KraftCluster>[] {
+  // Only for `grain: voters`. Either an operator changes a static list of voters, or they are added and removed dynamically.
+  // `withFollowUpSteps` leaves out what follows from a deleted snapshot if none can be deleted.
   const ofVoters = () => [
     ...(changesStaticVoters(kraft.rules, budgets) ? [restartWithVoters(kraft, ids)] : membershipActions(kraft, ids)),
     ...newDiskActions(kraft, ids),
@@ -32,7 +34,10 @@ export function votersActions(kraft: Kraft, ids: readonly VoterId[], budgets: Bu
 
 export const controllerLinks = (ids: readonly VoterId[]): readonly string[] => allLinks(ids.map(controllerName))
 
-/** Controllers that have just been started. The disks of the voters list them all, and those of the `observers` list none. */
+/**
+ * Controllers that have just been started. The disks of the voters list them all, and those of the `observers` list none.
+ * `voters` is undefined with `grain: raft`, where all controllers vote and no log lists them.
+ */
 export function newQuorum(
   ids: readonly VoterId[],
   metadata: MetadataImage,

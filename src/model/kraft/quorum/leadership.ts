@@ -82,7 +82,11 @@ function asVersionZero({ metadataLog }: Draft<KraftCluster>, empty: VersionedMet
   return { ...original(empty), offset: 0, metadata }
 }
 
-/** A leader that knows the voters only from the bootstrap snapshot also writes them (LeaderState.appendStartOfEpochControlRecords). */
+/**
+ * A leader that knows the voters only from the bootstrap snapshot also writes them
+ * (LeaderState.appendStartOfEpochControlRecords). That snapshot lists each voter with its first disk, so `directories` is
+ * emptied.
+ */
 function firstVersionOf(epoch: number, last: VersionedMetadata): VersionedMetadata {
   const { voters, isFromBootstrap } = readVotersAt(last)
   if (last.voters === undefined || !isFromBootstrap) return versionAfter(last, { epoch })

@@ -147,7 +147,7 @@ const canStart = (kraft: Kraft, voter: Voter): boolean =>
 export const canRestart = (kraft: Kraft, voter: Voter): boolean =>
   canStart(kraft, voter) && voter.lacksSnapshot !== true
 
-/** How many records at the end of a log are not on disk. */
+/** How many records at the end of a log are not on disk. The first version never counts, because a log must keep one. */
 const countUnflushed = ({ log, onDisk }: Voter): number =>
   onDisk === null ? 0 : log.filter(({ offset }, index) => index > 0 && offset > onDisk).length
 

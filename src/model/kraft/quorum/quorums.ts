@@ -35,5 +35,6 @@ export function isCommitQuorum(
   )
 }
 
+/** `minority` is a mutant that needs one voter fewer than a majority, but at least one. */
 const countNeeded = (quorum: "majority" | "minority", voters: readonly VoterId[]): number =>
   Math.max(1, majorityOf(voters) - Number(quorum === "minority"))

@@ -130,6 +130,7 @@ export function fetchFrom(kraft: Kraft, draft: Draft<KraftCluster>, leader: Vote
 function skipToCommitted(draft: Draft<KraftCluster>, id: VoterId, leader: VoterId): void {
   const all = logOf(draft, leader)
   const { committed } = draft.metadataLog
+  // The follower's log matches no version that is kept, so the leader may count it only up to the offset before the first one.
   noteEnd(draft, id, leader, Math.min(lastVersionOf(draft, id).offset, (all[0]?.offset ?? 0) - 1))
   const log = all.filter(({ offset }, index) => index === 0 || offset <= committed)
   const follower = draft.quorum[id] as Draft<Voter>

@@ -97,6 +97,8 @@ export function exchangeVote(kraft: Kraft, draft: Draft<KraftCluster>, from: Vot
   const { epoch, role } = voterIn(draft, from)
   const isHeard = connected(draft.links, controllerName(from), controllerName(to))
   const known = voterIn(draft, to).epoch
+  // An invalid or outdated request is rejected. The response to an outdated one tells of the later epoch. If a rejection tells the
+  // candidate nothing new, its request was invalid, and that error ends its process.
   if (isInvalidRequest(draft, from) || (known > epoch && !votesForAnyEpoch(kraft))) {
     if (isHeard && !learnFromResponse(kraft, draft, from, to)) fail(draft, from, "invalidVoteRequest")
     return

@@ -36,7 +36,7 @@ export function applyRule<Name extends keyof Rules>(
   if (rule === undefined) return original(input)
   const result = rule(input, original)
   const valid = validResults[name](input)
-  // Some known bugs give an invalid result, such as a leader that is no replica.
+  // With some known bugs the original itself gives an invalid result, such as a leader that is no replica. A rule may pass that on.
   if (valid.includes(result) || result === original(input)) return result
   throw new QuorateError(
     "BAD_MODEL",

@@ -3,10 +3,11 @@ import type { Model } from "../engine/index.ts"
 import { QuorateError, shouldPropagate, withoutBugPrefix } from "../support/errors.ts"
 import type { Rules } from "./rules.ts"
 
-/** The state and the actions that a user has added beside these rules. */
+/** The extension: the state and the actions that a user has added. The rules carry it under a symbol, so it reaches each model. */
 export const extensionOf = (rules: Rules | undefined): ModelExtension | undefined =>
   (rules as { readonly [extensionKey]?: ModelExtension } | undefined)?.[extensionKey]
 
+/** Whether the user has replaced a rule or added an extension. Unlike `Object.keys`, `Reflect.ownKeys` also finds that symbol. */
 export const hasRules = (rules: Rules): boolean => Reflect.ownKeys(rules).length > 0
 
 /** The error for something that happens only with a user's rules or actions. */
@@ -16,7 +17,11 @@ export function newRulesError(rules: Rules, problem: string, options?: ErrorOpti
   return new QuorateError("BAD_MODEL", `with your ${changes.join(" and ")}, ${problem}`, options)
 }
 
-/** The model asserts what the original rules guarantee. If such an assertion fails with a user's rules, the error names them. */
+/**
+ * The model asserts what the original rules guarantee. If such an assertion fails with a user's rules, the error names them. Our
+ * own errors pass unchanged, and so do interruptions and a lack of memory (`shouldPropagate`). `withoutBugPrefix` removes the
+ * words with which an assertion blames Quorate.
+ */
 export function blameRules<S extends object>(model: Model<S>, rules: Rules): Model<S> {
   if (!hasRules(rules)) return model
   function wrap<State, Result>(run: (state: State, choice: unknown) => Result): typeof run {

@@ -31,7 +31,10 @@ export function spend(draft: { budgets: Record<string, number> }, name: string):
   draft.budgets[name] = left - 1
 }
 
-/** A fault, with the steps that can only follow from it. Those are left out where its budget is 0, which saves their guards. */
+/**
+ * Takes faults together with the actions that can only follow from them, which spend no budget. If none of the faults has a
+ * budget, it leaves those other actions out, so that their guards are never called.
+ */
 export const withFollowUpSteps = <S>(budgets: Budgets, actions: readonly Action<S>[]): readonly Action<S>[] => {
   const faults = actions.filter(({ spends }) => spends !== undefined)
   return faults.some(({ spends = "" }) => hasBudget({ budgets }, spends)) ? actions : faults

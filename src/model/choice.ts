@@ -15,7 +15,10 @@ const meanings = {
 
 type Label = keyof typeof meanings
 
-/** A behaviour that can be chosen: each value with its label. The first value is the default. */
+/**
+ * A behaviour that can be chosen: each value with its label. The first value is the default. Returns the schema of its key. For
+ * the reference and the reports, the schema also carries the `labels`, and the same in words as `labelled`.
+ */
 export function choice<const Value extends string>(
   labels: Readonly<Record<Value, Label>>,
   description: KeyDescription,

@@ -55,6 +55,7 @@ export function withUserChanges<S extends object>(given: Model<S>, rules: Rules,
   const extension = extensionOf(rules)
   if (extension === undefined) return blameRules(given, rules)
   const model = retries === undefined ? given : withRetries(given, retries)
+  // Besides its `own` state, an added action may write only to `retries`.
   return extendModel(blameRules(model, rules), extension, ["retries"])
 }
 

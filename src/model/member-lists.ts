@@ -17,7 +17,7 @@ export const newMembersConfig = (largest: number, about: string, conditions: Eff
     .optional()
     .meta(describeKey(about, conditions))
 
-/** Every subset, each sorted. */
+/** Every subset, each sorted. `mask` counts through the subsets, and has a bit set for each id that is included. */
 export const listSubsets = (ids: readonly number[]): readonly MemberList[] =>
   Array.from({ length: 2 ** ids.length }, (_, mask) => ids.filter((_id, bit) => (mask >> bit) % 2 === 1))
 

@@ -19,7 +19,7 @@ export function memoizeOne<A, N>(make: (a: A) => N): (a: A) => N {
   }
 }
 
-/** The same for a function of two arguments. */
+/** Remembers the result for each pair of arguments. */
 export function memoizeTwo<A, B, N>(make: (a: A, b: B) => N): (a: A, b: B) => N {
   const known = new Map<A, Map<B, N>>()
   return (a, b) => {
@@ -34,7 +34,7 @@ function remember<K, V>(known: Map<K, V>, key: K, value: V): V {
   return value
 }
 
-/** The same for a value that never changes, and a number. The results go when the value does. */
+/** Remembers the result for each immutable object and number. The results are garbage collected with the object. */
 export function memoizeOn<A extends object, N>(make: (a: A, b: number) => N): (a: A, b: number) => N {
   const known = new WeakMap<A, N[]>()
   return (a, b) => {

@@ -16,7 +16,10 @@ export const combineTimelines = <S>(...parts: readonly TimelinePart<S>[]): Story
   needlessLegend: (end) => parts.flatMap((part) => part.needlessLegend?.(end) ?? []),
 })
 
-/** Replaces each `{name}` in a text with the field of that name. Undefined if a field is missing. */
+/**
+ * Replaces each `{name}` in a text with the field of that name. Null and an empty list read "none". Undefined if a field is
+ * missing.
+ */
 export function fillTemplate(template: string, fields: Fields): string | undefined {
   const text = template.replaceAll(/\{(\w+)\}/g, (whole, name: string) =>
     fields[name] === undefined ? whole : String(fields[name] ?? "") || "none",

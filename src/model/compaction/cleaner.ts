@@ -39,6 +39,8 @@ export function cleanBatches<B extends KeyedBatch>(
 ): { readonly batches: readonly B[]; readonly aborted: readonly AbortedRange[] } {
   const latest = buildOffsetMap(rules, batches, pass)
   const scan = new TransactionScan(pass.aborted.filter((range) => !overlooks(rules, pass, range)))
+  // Returns what is left of a batch, or [] if it goes. With the old `markers: bySegment`, the scan forgets earlier data at each
+  // marker. A batch that keeps a tombstone or an obsolete marker gets a delete horizon, unless it has one.
   function clean(batch: B): B | [] {
     if (batch.first >= pass.end) return batch
     if (batch.marker && rules.markers === "bySegment") scan.forgetData()

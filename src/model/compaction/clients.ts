@@ -24,6 +24,7 @@ export const eachProducer = ({ kafka }: CompactionConfig, ...types: string[]): r
 /** Producers, their transactions and one consumer. The transaction coordinator is not modelled: it writes each marker once. */
 export function clientActions(config: CompactionConfig): readonly Action<CompactedPartition>[] {
   const hasIsr = ({ isr }: Visible<CompactedPartition>): boolean => isr.length >= config.kafka.minInsyncReplicas
+  // The consumer as it would be after its next fetch, which returns at most 1 batch.
   const fetched = (state: Visible<CompactedPartition>): TableReader | null =>
     state.consumer && applyFetch(config.compaction, logOf(state), current(state.consumer), 1)
   return [
@@ -119,6 +120,7 @@ function write(
     key,
     value: at < deletes.length ? null : value,
   }))
+  // With transaction version 2, each marker raises the producer's epoch (KIP-890).
   const bump = marker && config.kafka.transactionVersion === 2 ? 1 : 0
   const epoch = (lastBatchOf(draft, producer)?.producer?.epoch ?? 0) + bump
   const batch: KeyedBatch = {

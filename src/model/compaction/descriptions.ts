@@ -27,6 +27,7 @@ const actionDescriptions: ActionDescriptions = {
   ExpireProducer: ["the id of producer {producer}", "expires"],
 }
 
+/** For a `CleanLog` that first `rolls` a new segment, so that it cleans the last batch too. */
 const afterRoll: ActionDescriptions = { CleanLog: ["broker {broker}", "compacts its whole log"] }
 
 const violationTemplates: Readonly<Record<string, string>> = {

@@ -47,5 +47,8 @@ const own = [
   ...Object.entries(withoutClock).flatMap(([says, names]) => names.map((name) => ({ name, says }))),
 ].map((setting) => ({ ...setting, in: "kafka" }))
 
-/** Kafka's names for the settings of a compacted topic. */
+/**
+ * Kafka's names for the settings of a compacted topic. `in` is the section in which a user writes them. `withOtherKeys` adds all
+ * of Kafka's other settings, as ones that this model does not read.
+ */
 export const compactionSettings = withOtherKeys(own, ["kafka"], [...kafkaSettings, ...topicSettings])

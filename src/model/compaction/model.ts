@@ -10,7 +10,11 @@ import { emptyLog } from "./log.ts"
 import { replicationActions } from "./replication.ts"
 import type { CompactedPartition } from "./state.ts"
 
-/** The model `compaction`: one partition whose replicas compact and delete their logs independently. */
+/**
+ * The model `compaction`: one partition whose replicas compact and delete their logs independently. Broker 1 leads at the start,
+ * in epoch 0. The actions are sorted by name, because their schedule is empty. With `prompt: [fetches]`, `Replicate` happens
+ * within the step that enables it. It waits for no message, so it has no `carriers`.
+ */
 export function compaction(config: CompactionConfig): Model<CompactedPartition> {
   const brokers = upTo(config.kafka.replicationFactor)
   const actions = inFixedOrder([...clientActions(config), ...replicationActions(config), ...cleanupActions(config)], [])

@@ -140,6 +140,10 @@ function mayJoin(state: Visible<CompactedPartition>, broker: BrokerId): boolean 
   )
 }
 
+/**
+ * One fetch with its response. A follower that is behind the leader's log start first starts an empty log there. It appends one
+ * batch, may join the ISR, and then takes the leader's high watermark and log start.
+ */
 function fetch(config: CompactionConfig, draft: PartitionDraft, broker: BrokerId): void {
   const leader = logOf(draft)
   if (logOf(draft, broker).end < leader.start) changeLog(draft, broker, () => startOver(leader, config))

@@ -16,6 +16,7 @@ export function selectPromptActions<S extends object>(
   groups: readonly PromptGroup<S>[],
   { actions, initial }: Pick<Model<S>, "actions" | "initial">,
 ): PromptAction<S>[] {
+  // One object for each key of the state, because `prompt.ts` compares carriers by identity. Only keys of channels are looked up.
   const carriers = new Map(
     Object.entries(initial).map(([key, entries]) => [
       key,

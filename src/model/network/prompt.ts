@@ -56,7 +56,7 @@ export function withPrompt<S extends object>(
     }))
 }
 
-/** The same for a whole model. Its timeline also lists the deliveries within each step. */
+/** Applies `withPrompt` to a whole model. Its story gets `within`, with which a timeline lists the deliveries within each step. */
 export function withDeliveries<S extends object>(model: Model<S>, prompt: readonly PromptAction<S>[]): Model<S> {
   const { actions, story } = model
   return {
@@ -106,7 +106,8 @@ const positionsPerAction = 1_000_000
  * circles, such as those of a follower that asks again whenever it is rejected. `deliverInTurn` handles that case.
  */
 function newDeliverer<S extends object>(prompt: readonly PromptAction<S>[]): (stages: EffectStages<S>) => void {
-  // A delivery changes what few guards read. With a stage for each group, a search remembers the answers of the others.
+  // A search caches the result of each `stages.read` by the parts of the state that it has read. A delivery changes only a few
+  // channels, so with one query for each group, the results of the other groups stay valid.
   const queries = groupByCarriers(prompt).map((group) => (state: S) => findNextDelivery(state, group, -1))
   function findFirst(stages: EffectStages<S>): NextDelivery<S> | undefined {
     for (const query of queries) {
@@ -130,7 +131,7 @@ function newDeliverer<S extends object>(prompt: readonly PromptAction<S>[]): (st
   }
 }
 
-/** The same on a draft. */
+/** Makes all possible deliveries on a draft, outside of any step. */
 export const deliver = <S extends object>(draft: Draft<S>, prompt: readonly PromptAction<S>[]): void =>
   inStages<S, null>(newDeliverer(prompt))(draft, null)
 
@@ -151,7 +152,7 @@ interface NextDelivery<S> extends Pick<PromptDelivery, "place"> {
   readonly choice: unknown
 }
 
-/** The first possible delivery after a position, or the very first if there is none. */
+/** The first possible delivery after the position `behind`, or else the very first one. With -1, it is always the very first. */
 function findNextDelivery<S>(
   state: S,
   prompt: readonly PromptAction<S>[],

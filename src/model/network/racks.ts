@@ -56,6 +56,8 @@ export function withRackSites<Config extends { readonly sites?: SitesConfig }>(
   const others = Object.entries(written)
     .filter(([name, { isRack }]) => !isRack && !racks.has(name))
     .map(([name, { processes = [], ...budgets }]) => [name, { processes, ...budgets }] as const)
+  // `own` are the rack's servers. Of a site that was built here before, only the clients are `kept`. Of one that the user wrote, all
+  // other processes are, so that a server among them can be reported.
   const ofRacks = [...racks].map((rack) => {
     const { processes = [], cuts = 1, failures = 1, isRack } = findOwn(written, rack) ?? {}
     const own = servers.flatMap(([prefix, byName = {}]) =>
@@ -66,6 +68,7 @@ export function withRackSites<Config extends { readonly sites?: SitesConfig }>(
     return [rack, { processes: [...own, ...kept], cuts, failures, isRack: !hasStrangers }] as const
   })
   const sites = [...ofRacks, ...others]
+  // If all sites came from racks that are gone, the key `sites` goes too, as if the configuration had never had it.
   const hadOnlyRacks = sites.length === 0 && Object.keys(written).length > 0
   return (hadOnlyRacks ? rest : { ...config, sites: Object.fromEntries(sites) }) as Config
 }

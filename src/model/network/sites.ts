@@ -119,7 +119,10 @@ export function findNumberedCrash(process: ProcessName): SiteCrash | undefined {
   return { action: kind.name, budget: kind.budget, choice: { [kind.key]: Number(process.slice(kind.prefix.length)) } }
 }
 
-/** Adds the faults of sites to the actions of a model. */
+/**
+ * Adds the faults of sites to the actions of a model. `findCrash` gives the step that crashes a process. KRaft passes its own,
+ * because its process `controller` has no number.
+ */
 export function withSites<S extends NetworkedState>(
   actions: readonly Action<S>[],
   sites: SitesConfig,

@@ -5,7 +5,10 @@ export interface WeightedVoter<Id> {
   readonly weight: number
 }
 
-/** How much of a whole is enough: more than half. Half of it is wrong, and so is one less than a majority. */
+/**
+ * How much of a whole is enough. The right value is `majority`, which is more than half. The others are deliberately wrong:
+ * `half` also accepts exactly half, and `minority` accepts one less than a majority.
+ */
 export type QuorumShare = "majority" | "half" | "minority"
 
 const isEnough = (part: number, whole: number, share: QuorumShare): boolean =>

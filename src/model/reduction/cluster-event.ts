@@ -12,6 +12,7 @@ export interface ClusterEvent {
    * - `cluster`: anything.
    */
   readonly reach: "brokers" | "partitions" | "quorum" | "cluster"
+  /** The brokers that it happens to, such as broker 2 for `crash 2`. */
   readonly hits: readonly number[]
   /** It hits all servers of this rack or site too. */
   readonly site?: string | undefined
@@ -23,8 +24,10 @@ export interface ClusterEvent {
   readonly partitions: readonly string[]
   /** The topic that it changes as a whole. */
   readonly topic?: string | undefined
+  /** Whether it is part of a list, such as `[write, crash 1]`. The cluster does not settle between the events of a list. */
   readonly isInList: boolean
   /** Whether the next event is of the same list. */
   readonly isJoined: boolean
+  /** Whether it has a race, such as `until read-metadata`, which makes some protocol steps come late. */
   readonly hasRace: boolean
 }

@@ -10,8 +10,9 @@ import type { RealCluster, RealPartition } from "./real-cluster.ts"
 
 /** An event that hits one broker. */
 interface Hit {
+  /** The position of the event. */
   readonly event: number
-  /** The first event of its list. */
+  /** The position of the first event of its list, or its own if it is in no list. */
   readonly item: number
   /** Equal for hits that the cluster treats alike. */
   readonly kind: string
@@ -20,6 +21,7 @@ interface Hit {
 
 const stopsOrStarts = /^(crash|stop|restart)(-(rack|controller|zookeeper))?$/
 
+/** Whether an event only stops or starts processes, outside of a list and without a race. */
 const isPlain = ({ does, isInList, hasRace }: ClusterEvent): boolean =>
   stopsOrStarts.test(does) && !isInList && !hasRace
 
@@ -49,6 +51,12 @@ const listHitVoters = (real: RealCluster, event: ClusterEvent): readonly number[
   ...listHitBrokers(real, event).flatMap((broker) => real.voterOf.get(broker) ?? []),
 ]
 
+/**
+ * Whether a majority of the voters is sure to stay up through all events. Only plain stops and starts are counted. Any other
+ * event that hits a voter may cost the quorum, and so may each event that hits one if ZooKeeper has `groups`. A voter that is
+ * not known has the number 0. It gets a negative number of its own for each event, so that it counts as one more voter that is
+ * down.
+ */
 function keepsQuorum(real: RealCluster, events: readonly ClusterEvent[]): boolean {
   const { kraft, zookeeper } = real.config
   const count = kraft?.controllers ?? zookeeper?.servers ?? 0
@@ -62,6 +70,7 @@ function keepsQuorum(real: RealCluster, events: readonly ClusterEvent[]): boolea
   })
 }
 
+/** Computes the kind of each broker and partition. A kind is a text that is only compared with others, and never parsed. */
 export class PartitionKinds {
   readonly #real: RealCluster
   readonly #hits = new Map<number, Hit[]>()
@@ -77,9 +86,12 @@ export class PartitionKinds {
       event.reach === "cluster" || event.hasRace || (!hasQuorum && listHitVoters(real, event).length > 0)
     const isHarmless = ({ topic, does }: ClusterEvent): boolean => topic !== undefined || /^(heal|wait)$/.test(does)
     this.#isCalm = real.config.start === "created" && events.filter(reachesAll).every(isHarmless)
+    // `items` has the start of each event's list. A list is wide if one of its events reaches the whole cluster.
     const items: number[] = []
     for (const at of events.keys()) items.push(events[at - 1]?.isJoined ? (items[at - 1] as number) : at)
     const wideItems = new Set(items.filter((_, at) => reachesAll(events[at] as ClusterEvent)))
+    // The wide events divide the run into phases. `when` says only in which phase a hit is, and whether it is in a list. For a wide
+    // event, and from the first race on, it has the exact position of the event.
     let [phase, isRacing] = [0, false]
     for (const [at, event] of events.entries()) {
       const item = items[at] as number
@@ -102,23 +114,31 @@ export class PartitionKinds {
     return `${isFirst ? "first" : ""}${this.#hitsOn(broker).map(({ kind }) => kind)}`
   }
 
+  /**
+   * Equal for partitions with the same settings, whose replicas get the same hits in the same order. The name of the topic
+   * counts only if an event changes that topic.
+   */
   ofPartition({ topic, replicas }: Pick<RealPartition, "topic" | "replicas">): string {
     const { minInsyncReplicas } = this.#real.topics[topic] ?? {}
     const settings = `${replicas.length} ${minInsyncReplicas} ${this.#topics.has(topic) ? topic : ""}`
     const hits = replicas
       .flatMap((broker) => this.#hitsOn(broker).map((hit) => ({ hit, broker })))
       .sort((a, b) => a.hit.event - b.hit.event || a.broker - b.broker)
+    // How each hit follows the one before it: in the same event (=), in the same list (+), or apart from it (;).
     const joins = hits.map(({ hit }, at) => {
       const before = hits[at - 1]?.hit
       return before?.event === hit.event ? "=" : before?.item === hit.item ? "+" : ";"
     })
     const affected = [...new Set(hits.map(({ broker }) => broker))]
+    // This is case 3 above. The brokers are then numbered in the order in which they are hit, and not by their place among the
+    // replicas.
     const isSymmetric = this.#isCalm && hits.every(({ hit }, at) => hit.isPlain && joins[at] === ";")
     const order = isSymmetric ? affected : replicas
     const timeline = hits.map(({ hit, broker }, at) => `${joins[at]}${hit.kind}@${order.indexOf(broker)}`)
     if (isSymmetric) return `${settings} ${timeline}`
     // Of brokers that fail together, the model notices the one with the smallest id first.
     const byId = affected.sort((a, b) => a - b).map((broker) => replicas.indexOf(broker))
+    // The place of the cluster's first broker among the replicas. It counts with every start state but `created`.
     const first = replicas.findIndex(
       (broker) => broker === this.#real.brokers[0] && this.#real.config.start !== "created",
     )

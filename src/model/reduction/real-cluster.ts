@@ -42,12 +42,13 @@ export interface RealCluster {
 export function listRealCluster(config: SizedConfig): RealCluster {
   const { kafka, kraft } = config
   const options = { stripesReplicas: kraft !== undefined, transactions: transactionSupport(config) }
-  // The assignment depends on no other rule.
+  // Only the replica assignment is needed. It reads neither the mode's other rule choices nor its `StoredIsr`, hence the casts.
   const all = initialTopics(createKafka(kafka as never, undefined as never, options)).flatMap((one) =>
     listAssigned(one.topic, one).map(([name, replicas]) => ({ name, topic: one.topic, replicas })),
   )
   const isOwn = ({ topic }: RealPartition): boolean => Object.hasOwn(kafka.topics, topic)
   const idle = listIdleTopics(config, Object.keys(options.transactions?.internalTopics ?? {}))
+  // The model runs partition 0 of an internal topic, so the idle partitions are numbered from 1.
   const ofIdle = idle.flatMap(([topic, { replicas = [] }]) =>
     replicas.map((brokers, at) => ({ name: partitionName(topic, at + 1), topic, replicas: brokers })),
   )
@@ -71,7 +72,10 @@ export const toRealName = (partition: string): string =>
 export const hasIdleTopic = ({ topics }: RealCluster, internal: string): boolean =>
   Object.hasOwn(topics, internal + idleSuffix)
 
-/** `__transaction_state` has no unclean elections, and the model has one such setting for all ordinary topics. */
+/**
+ * An ordinary topic for the idle partitions of each internal topic whose replicas are listed. `__transaction_state` gets none if
+ * unclean elections are on: it never allows them, but the model has one such setting for all ordinary topics.
+ */
 const listIdleTopics = (
   { kafka, transactions }: SizedConfig,
   internal: readonly string[],

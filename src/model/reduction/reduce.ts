@@ -46,6 +46,10 @@ export function reduceCluster(
   }
 }
 
+/**
+ * The topics of the model. One that exists keeps its selected partitions, whose `replicas` are stated in place of the keys from
+ * which Kafka would assign them. One that is yet to be created keeps its first partition, and those that events name.
+ */
 function selectTopics(
   { topics }: RealCluster,
   { partitions }: Selection,
@@ -68,6 +72,7 @@ function selectTopics(
   return Object.fromEntries(selected)
 }
 
+/** A topic with only the partitions of these numbers. It can still be expanded by as many partitions as before. */
 const withIds = (
   topic: Partial<TopicConfig> & Pick<TopicConfig, "partitions">,
   partitionIds: readonly number[],
@@ -78,6 +83,7 @@ const withIds = (
   expandsTo: topic.expandsTo && partitionIds.length + Math.max(0, topic.expandsTo - topic.partitions),
 })
 
+/** The configuration with only the selected brokers and topics. Each internal topic keeps the one partition that the model runs. */
 function selectConfig(
   { config, brokers: all, internal, voterOf }: RealCluster,
   { brokers }: Selection,
@@ -131,6 +137,7 @@ function listDataPartitions(
   return all.slice(0, dataPartitionsMax)
 }
 
+/** Whether the model has a partition on other brokers than the real cluster has. */
 export const isMoved = (real: RealCluster, one: RealPartition): boolean => real.partitions.get(one.name) !== one
 
 function describeSelection(

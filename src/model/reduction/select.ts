@@ -27,7 +27,10 @@ const roomyBrokers = 9
 /** The assignments that are tried for one partition that is to move. */
 const movesMax = 5000
 
-/** The partitions that the events give a course of their own, and the default partition of later events. */
+/**
+ * The partitions for which no other can stand in: those that the events name, and the last one of a topic that gets a new
+ * partition. The first partition of the first user topic is always among them, because an event that names none means that one.
+ */
 export function listNamedPartitions(
   { config, partitions }: RealCluster,
   events: readonly ClusterEvent[],
@@ -70,6 +73,8 @@ export function selectParts(
   const cheapestOf = (same: readonly RealPartition[]): RealPartition =>
     same.reduce((best, one) => (countNew(one) < countNew(best) ? one : best))
 
+  // Keep one partition of each other kind, and begin with the kinds that have the fewest copies of a record. A partition that would
+  // need further brokers is moved to equivalent ones that the model has already, if that is possible.
   const others = [...real.partitions.values()].filter(({ name }) => events === undefined || !named.has(name))
   const weakestFirst = [...groupBy(others, (one) => kinds.ofPartition(one)).values()]
     .filter((same) => !same.some(({ name }) => partitions.has(name)))
@@ -84,15 +89,18 @@ export function selectParts(
     else keep(moved ?? one)
     if (moved !== undefined && partitions.has(one.name)) movable.push(same)
   }
+  // Keep one broker of each kind too.
   const byKind = [...groupBy(real.brokers, (id) => kinds.ofBroker(id)).values()]
   for (const same of byKind) if (!same.some((id) => brokers.has(id))) brokers.add(same[0])
   refuseTooMany(events ?? [], brokers.size, 0)
   // A topic needs running brokers to be created, and a cluster with ZooKeeper needs one for its controller.
   const least = Math.max(3, ...Object.values(real.config.kafka.topics).map((one) => one.replicationFactor))
+  // Further brokers come from the kind that the fewest events hit.
   const [calmest = []] = byKind.toSorted((a, b) => kinds.listEvents([a[0]]).length - kinds.listEvents([b[0]]).length)
   const wanted = events?.some(({ does }) => /^(create-topic|add-partition)/.test(does)) ? calmest.slice(0, least) : []
   for (const id of wanted) brokers.add(id)
   for (const id of [...calmest, ...real.brokers]) if (brokers.size < least) brokers.add(id)
+  // While there is room, replace each moved partition by one of its kind on its real brokers.
   for (const same of movable) {
     const one = cheapestOf(same)
     if (countNew(one) > 0 && brokers.size + countNew(one) > roomyBrokers) continue

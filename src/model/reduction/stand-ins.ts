@@ -14,7 +14,10 @@ export interface StandIns {
   readonly isComplete: boolean
 }
 
-/** The events need not be those for which the cluster was reduced. */
+/**
+ * Matches each part that the model leaves out with a kept one of the same kind. The events need not be those for which the
+ * cluster was reduced. Among brokers it prefers one without a controller, and then the largest id.
+ */
 export function findStandIns({ real, partitions, brokers }: Reduction, events: readonly ClusterEvent[]): StandIns {
   const kinds = new PartitionKinds(real, events)
   const named = listNamedPartitions(real, events)
@@ -25,6 +28,7 @@ export function findStandIns({ real, partitions, brokers }: Reduction, events: r
     kindOf: (part: Part) => string,
     keyOf: (part: Part) => Key,
   ) {
+    // A later entry of a map replaces an earlier one, so reversing the list makes the first kept part of each kind its stand-in.
     const byKind = new Map(kept.toReversed().map((one) => [kindOf(one), keyOf(one)]))
     const matched = new Map<Key, readonly Key[]>()
     for (const [kind, same] of groupBy(others, kindOf)) {
@@ -34,6 +38,7 @@ export function findStandIns({ real, partitions, brokers }: Reduction, events: r
     }
     return matched
   }
+  // The model is incomplete if it lacks or has moved a named partition, or if these events tell a moved partition from the real one.
   for (const one of real.partitions.values()) {
     const kept = partitions.get(one.name)
     if (kept !== one && (named.has(one.name) || (kept && kinds.ofPartition(kept) !== kinds.ofPartition(one))))

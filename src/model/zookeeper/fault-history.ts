@@ -29,7 +29,10 @@ const isOnQuorum = ({ servers }: ZooKeeperState, has: (server: ZkServer) => bool
 
 const isSafe = (state: ZooKeeperState, zxid: Zxid): boolean => isOnQuorum(state, (server) => holds(server, zxid))
 
-/** In an even ensemble two majorities share two servers, so one lost disk does no harm. There, harm is the fault of a rule. */
+/**
+ * Whether the disks lost so far can do no harm. In an even ensemble two majorities share two servers, so one lost disk leaves one
+ * that remembers. A violation in such a run is caused by a rule, and must not be exempt.
+ */
 function toleratesLostDisks({ servers, history }: ZooKeeperState): boolean {
   const { seat, members } = servers[1] as ZkServer
   // Without weights (`seat`) and without separate lists of members, a quorum is a plain majority.
@@ -121,6 +124,7 @@ function restsOnLostDisk(state: ZooKeeperState, epoch: number, isMember: (id: nu
   return lostDisks.some(isMember) && includesQuorum(state.servers, "majority", isMember)
 }
 
+/** A promise that a lost disk has forgotten has done harm, so the transactions up to the epoch of that promise become exempt. */
 function recordBrokenPromise(draft: ZooKeeperDraft): void {
   update(draft, ({ forgottenEpoch, lostPromise = 0 }) => ({
     forgottenEpoch: Math.max(forgottenEpoch, lostPromise),
@@ -141,8 +145,9 @@ const isTaken = ({ servers, peers, history }: ZooKeeperState, epoch: number): bo
   )
 
 /**
- * Whether a new leader lacks a committed transaction, or brings back one that an earlier leader has discarded. What `recordNewLeader`
- * records as lost does not count, because that costs less than a whole epoch.
+ * Whether a new leader lacks a committed transaction, or brings back one that an earlier leader has discarded. A transaction that
+ * `recordNewLeader` records as lost does not count here. That record exempts only the one transaction, whereas a broken promise
+ * would exempt whole epochs.
  */
 function undoesHistory(state: ZooKeeperState, leader: ZkServer, epoch: number): boolean {
   const { quorum, zkCompacted, zkCommitted, zkFaults } = state.history

@@ -13,7 +13,7 @@ function countServers(byNumber: Readonly<Record<string, unknown>>): number | und
   return areVoters ? servers.length : undefined
 }
 
-/** Without a counterpart, by what decides here instead. */
+/** The settings of `zoo.cfg` that have no key in a scenario, grouped by the advice that a user gets for them. */
 const decidedElsewhere: Readonly<Record<string, readonly string[]>> = {
   "there is no clock; `budgets.timeouts` says how often a server times out on its leader": [
     "tickTime",
@@ -25,7 +25,12 @@ const decidedElsewhere: Readonly<Record<string, readonly string[]>> = {
   "reconfiguration is not modelled": ["reconfigEnabled"],
 }
 
-/** The names of `zoo.cfg`, and what they are in a scenario whose number of servers stands at `servers`. */
+/**
+ * Translates the settings of `zoo.cfg` to the keys of a scenario. `servers` is the key that has the number of servers in this
+ * model. In an entry, `name` is the real setting, with `#` for a number, and `is` is the key with the same meaning. `values` maps
+ * real values to those of the model, and `gather` combines numbered settings into one value. `says` is the advice for a user, and
+ * `in` is the section of the scenario that the setting belongs to.
+ */
 export const zooKeeperSettings = (servers: "servers" | "zookeeper.servers") =>
   [
     {

@@ -43,10 +43,14 @@ export const isSupported = (state: ZooKeeperView, leaderId: number, rules: Quoru
 export const canCommit = (state: ZooKeeperView, leaderId: number, rules: QuorumRules): boolean =>
   hasQuorum(rules, "writeQuorum", state.servers, leaderId, (id) => id === leaderId || isInTouch(state, id, leaderId))
 
-/** The leader with a quorum behind it, or null. A wrong quorum can allow two; then the one of the later epoch. */
+/**
+ * The leader that is in touch with enough followers to commit, or null. `kind` is the share of the voters that makes a quorum. A
+ * wrong quorum can allow two such leaders, and then the one of the later epoch is returned.
+ */
 export const leaderServer = (state: ZooKeeperView, kind: QuorumShare = "majority", rules?: Rules): number | null =>
   rules?.zabCommitQuorum ? findLeader(state, kind, rules) : leaderBy(kind)(state)
 
+/** `derived` lets the engine run a guard that calls this again only when the leader has changed. */
 const leaderBy = memoizeOne((kind: QuorumShare) => derived((state: ZooKeeperView) => findLeader(state, kind)))
 
 function findLeader(state: ZooKeeperView, kind: QuorumShare, replacedRules?: Rules): number | null {

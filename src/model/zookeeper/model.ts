@@ -109,7 +109,7 @@ export function zooKeeper(
 const firstSessions = (clients: readonly ProcessName[]): Readonly<Record<SessionId, ProcessName>> =>
   Object.fromEntries(clients.map((client, index) => [zxid(0, index + 1), client]))
 
-/** Connects the clients of these sessions to a server. */
+/** Connects the clients of these sessions to a server. No server has the id 0, so that id leaves the state as it is. */
 function attachClients(
   state: ZooKeeperState,
   id: number,

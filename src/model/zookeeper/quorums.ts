@@ -10,7 +10,10 @@ import type { Rules } from "../rules.ts"
 import { upTo } from "../up-to.ts"
 import { ensembleSize, type ZkServer } from "./state.ts"
 
-/** How many of so many servers make a quorum. `half` is wrong: two halves of an even ensemble need not share a server. */
+/**
+ * The size of a quorum among so many servers. Only `majority` is right. With `half`, two halves of an even ensemble need not
+ * share a server, and `minority` is one fewer than a majority.
+ */
 export const quorumSize = (kind: QuorumShare, servers: number): number =>
   kind === "half" ? Math.ceil(servers / 2) : Math.max(1, majority(servers) - Number(kind === "minority"))
 
@@ -29,7 +32,10 @@ export function includesQuorum(servers: VotersById, kind: QuorumShare, isMember:
   return isHierarchicalQuorum(members, voters, kind)
 }
 
-/** The same as one server counts them: by its own list of members, if it has one (rule zookeeper.member-lists). */
+/**
+ * Whether some servers include a quorum as the server `id` counts them: by its own list of members, if it has one (rule
+ * zookeeper.member-lists).
+ */
 function includesQuorumFor(
   servers: VotersById,
   id: number,
@@ -64,6 +70,8 @@ export function hasQuorum(
   if (rule === undefined) return includesQuorumFor(servers, countedBy, share, isMember)
   const voters = [...(servers[countedBy]?.members ?? upTo(ensembleSize(servers)))]
   const members = voters.filter(isMember)
+  // The model's own decision, which a user's rule can call with any voters. Without weights, those voters count as the list of
+  // members of `countedBy`.
   function original(all: readonly number[], some: readonly number[]): boolean {
     const votersById = servers[1]?.seat === undefined ? { [countedBy]: { members: all } } : servers
     return includesQuorumFor(votersById, countedBy, share, (id) => some.includes(id))
@@ -91,7 +99,8 @@ export function keepsQuorum(
   if (hasQuorum(rules, "electionQuorum", servers, leader, isMember, countedBy)) return true
   const { replacedRules } = rules
   if (!replacesZabQuorum(replacedRules)) return false
-  // ZooKeeper has one quorum, and the choice `writeQuorum` changes only commits.
+  // The choice `writeQuorum` must affect only commits, and not whether a leader stays. So wherever this check falls back on the
+  // model's own count, it uses the share of `electionQuorum`.
   const { electionQuorum } = rules.behaviour
   const behaviour = { electionQuorum, writeQuorum: electionQuorum }
   return hasQuorum({ behaviour, replacedRules }, "writeQuorum", servers, leader, isMember, countedBy)

@@ -20,7 +20,7 @@ const peers = splitWords(`
 export const ensembleSchedule = ({ grain }: Pick<ZooKeeperBehaviour, "grain">): readonly string[] =>
   grain === "atomic" ? atomic : peers
 
-/** The steps that the model `zookeeper` has after those. */
+/** The order of the remaining actions of the model `zookeeper`, which come after those of `ensembleSchedule`. */
 export const plainSchedule = splitWords(`
   ClientConnects ClientReceives ClientDisconnects RestartClient RenewVoteConnection ApplyStalledCommit HealLink
   HealSite`)

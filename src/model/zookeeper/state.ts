@@ -18,6 +18,10 @@ export type ZnodePath = string
 /** The zxid of the transaction that opened the session. */
 export type SessionId = number
 
+/**
+ * A node of the tree. `czxid`, `mzxid` and `pzxid` are the zxids of its creation, and of the last change of its data and of its
+ * children.
+ */
 export interface Znode {
   readonly data: unknown
   readonly version: number
@@ -39,7 +43,10 @@ export interface ZkSession {
   readonly client: ProcessName
 }
 
-/** A transaction contains results and not operations, so that applying it twice changes nothing more. */
+/**
+ * A transaction contains results and not operations, so that applying it twice changes nothing more. `changes` has the next value
+ * of each node, or null for a deleted one. `session` opens a session, or ends it if `opened` is null.
+ */
 export interface ZkTxn {
   readonly zxid: Zxid
   readonly changes: Readonly<Record<ZnodePath, Znode | null>>
@@ -71,7 +78,7 @@ export interface ClientConnection {
   readonly childWatches: readonly ZnodePath[]
   /** Paths watched by `addWatch`, which only real clients send. These watches stay when they fire. */
   readonly persistentWatches?: readonly ZnodePath[]
-  /** The same for whole subtrees. They get no NodeChildrenChanged. */
+  /** Paths whose whole subtree has a persistent watch. These watches get no NodeChildrenChanged. */
   readonly recursiveWatches?: readonly ZnodePath[]
 }
 
@@ -89,6 +96,7 @@ export interface ZkServer {
   /** Only on observers, which have the numbers after those of the voters. */
   readonly observer?: true
   readonly up: boolean
+  /** It stays `looking` until the server serves clients. An observer that serves is `following`. */
   readonly role: "looking" | "following" | "leading"
   /** On a follower: its leader. */
   readonly leader: number | null

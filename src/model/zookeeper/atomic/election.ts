@@ -79,8 +79,9 @@ export function electLeader(ensemble: EnsembleSetup): Action<ZooKeeperState> {
 }
 
 /**
- * The same where lists of members differ (rule zookeeper.member-lists). A server votes for the leader if it lists the leader and
- * nobody better. It follows if a quorum of its own list votes the same. The leader needs a quorum of its list to follow.
+ * Whether these voters elect this leader if each server has its own list of members (rule zookeeper.member-lists). A server votes
+ * for the leader if it lists the leader and nobody better. It follows if a quorum of its own list votes the same. The leader
+ * needs a quorum of its own list to follow.
  */
 function isElectedByLists(
   state: ZooKeeperView,

@@ -7,8 +7,9 @@ import { crash, start } from "./lifecycle.ts"
 import { isOutOfZxids, nextZxid } from "./next-zxid.ts"
 
 /**
- * `grain: atomic`: an election or a write is one step. After a write, `compact` moves what every server has from the
- * logs into the snapshots, which leaves fewer states to search.
+ * `grain: atomic`: an election or a write is one step. After a write, `compact` moves what every server has from the logs into
+ * the snapshots, which leaves fewer states to search. `write` is for transactions that no connected client waits for. So it gives
+ * `commit` the leader as the responding server too, and no requester.
  */
 export const atomicLevel: DetailLevel = {
   canWrite(state, { behaviour }, id) {

@@ -31,6 +31,7 @@ export function serveConnect(
   if (server.lastProcessed < lastZxidSeen && !acceptsClientsAhead(behaviour)) return
   if (session === null) {
     const zxid = nextZxid(leader)
+    // The id of a session is the zxid of the transaction that opens it.
     const txn = { zxid, changes: {}, session: { id: zxid, opened: { client } } }
     if (!commit(draft, behaviour, id, leaderId, txn, null, rules)) return
     connectClient(draft, id, client, zxid)

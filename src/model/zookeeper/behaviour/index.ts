@@ -10,10 +10,13 @@ import { requestBehaviour } from "./requests.ts"
 import { synchronisationBehaviour } from "./synchronisation.ts"
 import { threadBehaviour } from "./threads.ts"
 
-/** These keys stand among those of the detailed levels, and have an effect at every level. */
+/** These keys are declared in the files for the levels `zab` and `server`, but have an effect with `grain: atomic` too. */
 const ofEveryLevel = ["newEpochZxid", "emptyDatabase", "replay"]
 
-/** Only servers that exchange messages read these keys. A key that has a condition on `grain` keeps its own. */
+/**
+ * Notes in the description of each key that it has no effect with `grain: atomic`, because only servers that exchange messages
+ * read it. A key that already has a condition on `grain` keeps that one.
+ */
 function markNotAtomic<Keys extends Record<string, z.ZodType>>(keys: Keys): Keys {
   const described = Object.entries(keys).map(([name, schema]) => {
     const { description, conditions = [] } = schema.meta() as KeyMetadata

@@ -49,6 +49,10 @@ const watchesByEvent = {
   NodeChildrenChanged: ["child"],
 } as const satisfies Record<ZkWatchEvent["type"], readonly ("data" | "exist" | "child")[]>
 
+/**
+ * Whether a result shows a change that one of the client's watches has yet to report: the node is gone, has been created, or has
+ * newer data (`mzxid`) or children (`pzxid`) than when the watch was set.
+ */
 function showsUnannouncedChange(
   watches: Readonly<Record<WatchName, number>>,
   path: ZnodePath,

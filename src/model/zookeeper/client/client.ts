@@ -12,7 +12,10 @@ import { serverProcess, type ZooKeeperDraft, type ZooKeeperView } from "../state
 import { recordEvent, recordResponse } from "./client-watches.ts"
 import { clientOf, forgetSession } from "./connection.ts"
 
-/** What a client library delivers to its application, one at a time and in order. */
+/**
+ * What a client library delivers to its application, one at a time and in order. `renewed` says that the session is a new one.
+ * `lost` has the purposes of the requests that will get no response, and `closed` says that the request has closed the session.
+ */
 export type ZkClientEvent =
   | { readonly kind: "connected"; readonly renewed: boolean }
   | { readonly kind: "expired"; readonly lost: readonly unknown[] }

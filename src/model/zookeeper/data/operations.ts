@@ -12,7 +12,10 @@ export type ZkWrite =
     }
   | { readonly op: "setData"; readonly path: ZnodePath; readonly data: unknown; readonly version: number }
   | { readonly op: "delete"; readonly path: ZnodePath; readonly version: number }
-  /** ZooKeeper's own check has no `czxid`. It stands for the check of a second node, whose name is unique to this creation. */
+  /**
+   * With `czxid`, the check also fails if the node has been created again since. ZooKeeper's own check has no such field. There,
+   * an application would check a second node, whose name is unique to this creation.
+   */
   | { readonly op: "check"; readonly path: ZnodePath; readonly version: number; readonly czxid?: number }
 
 /** An operation that a server serves from its own tree. */

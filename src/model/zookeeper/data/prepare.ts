@@ -114,7 +114,7 @@ function create(
   return { result: { ok: true, path, version: 0, czxid: zxid, mzxid: zxid }, changes }
 }
 
-/** The changes that delete a node. The parent counts creates only. */
+/** The changes that delete a node. The parent's counter for sequential names (`creates`) stays the same, except in old releases. */
 function prepareDelete(
   tree: DataTree,
   path: ZnodePath,

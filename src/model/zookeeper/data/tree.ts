@@ -122,7 +122,10 @@ export function listChildren(tree: IndexedTree, path: ZnodePath): string[] {
 export const hasChildren = (tree: IndexedTree, path: ZnodePath): boolean =>
   tree.hasChildren?.(path) ?? listChildren(tree, path).length > 0
 
-/** The version of the list of children that ZooKeeper shows: the number of creates and deletes so far. */
+/**
+ * The version of the list of children that ZooKeeper shows: the number of creates and deletes so far. Every child that was
+ * created and is gone has been deleted, so the deletes are the creates minus the present children.
+ */
 export const cversion = (tree: DataTree, path: ZnodePath): number =>
   2 * (tree.nodes[path]?.creates ?? 0) - listChildren(tree, path).length
 

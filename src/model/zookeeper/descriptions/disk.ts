@@ -15,12 +15,14 @@ export function describeLogChanges({ before, after }: ZkStepContext, id: number)
   const is = after.servers[id]
   if (was === undefined || is === undefined) return []
   const isAtomic = after.peers[id] === undefined
+  // With `grain: atomic`, `describeProposal` already says what a leader writes.
   if (isAtomic && is.role === "leading") return []
   const added = zxidsOf(is.log).filter((zxid) => !holds(was, zxid))
   const had = [...new Set([...before.history.zkCommitted, ...zxidsOf(was.log)])].filter((zxid) => holds(was, zxid))
   const gone = had.filter((zxid) => !holds(is, zxid))
   if (isAtomic && is.snapshotZxid > lastLogged(was)) return [`logs everything up to ${formatZxid(lastLogged(is))}`]
   const gaps = added.flatMap((zxid) => previous(after, zxid)).filter((zxid) => !holds(is, zxid))
+  // A looking server has logged a transaction that its tree lacks, so its vote does not show it.
   const isUnseen = after.peers[id]?.state === "looking" && added.some((zxid) => zxid > is.lastProcessed)
   return [
     ...describeZxids(gone, (text) => `drops ${text} from its disk`),

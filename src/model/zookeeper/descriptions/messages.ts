@@ -77,6 +77,7 @@ function findArrival(context: ZkStepContext): Arrival | undefined {
     )
   }
   if (packetActions.includes(action)) {
+    // The choice of a learner that handles a packet is `server`. That of a leader is `leader` and `learner`.
     const link = server === undefined ? linkBetween(learner, leader) : linkBetween(leaderOf(before, server), server)
     const [packet] = before.quorumChannels[link] ?? []
     return (

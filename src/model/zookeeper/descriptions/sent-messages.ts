@@ -29,7 +29,10 @@ export const describeResponse = ({ before, after }: ZkStepContext, id: number): 
 /** The packets that acknowledge something, or begin to synchronise a learner. Others are named when they arrive. */
 const notablePackets = ["ACK", "DIFF", "TRUNC", "SNAP", "HISTORY", "REQUEST", "SYNC"]
 
-/** The packets that a server sent in a step. */
+/**
+ * The packets that a server sent in a step. The ACK with which a learner responds to UPTODATE is left out. It looks like the ACK
+ * of the epoch, but is sent in the phase `broadcast`.
+ */
 export function describeSending({ before, after, serverLabel }: ZkStepContext, id: number): readonly string[] {
   return Object.entries(after.quorumChannels).flatMap(([link, packets]) => {
     const { from, to } = splitLink(link)

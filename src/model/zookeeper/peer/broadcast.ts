@@ -108,13 +108,18 @@ export function applyNext(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, 
   peer.commitQueue.shift()
   applyIfNew(draft, behaviour, id, txn)
   addToCommittedLog(draft, behaviour, id, withoutRequestResult(txn))
+  // If the transaction opens a session, the last argument gives the waiting client its id.
   if (txn.answers?.server === id) recordResult(draft, behaviour, id, txn.answers, txn.session?.id ?? null)
+  // A leader's `syncs` are those of its learners, and `commitNext` has responded to them.
   if (peer.state === "leading") return
   for (const { client } of takeFinishedSyncs(draft, id, txn.zxid))
     recordResult(draft, behaviour, id, { client, result: { ok: true } }, null)
 }
 
-/** Applies a transaction unless the tree already contains it, as a snapshot taken during the proposal can. */
+/**
+ * Applies a transaction unless the tree already contains it, as a snapshot taken during the proposal can. `fitToTree` leaves out
+ * the changes that would fail in this tree, which can have diverged from that of the leader.
+ */
 export function applyIfNew(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number, txn: ZkTxn): void {
   if (txn.zxid <= serverOf(draft, id).lastProcessed) return
   const requester =

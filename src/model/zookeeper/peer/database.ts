@@ -18,6 +18,7 @@ import { isRefusedByCommittedLog, refusesGaps } from "./zxid-gaps.ts"
 export function addToCommittedLog(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number, txn: ZkTxn): void {
   const peer = peerOf(draft, id)
   const committedLog = itemsFromDraft(peer.committedLog)
+  // Only a server that checks for gaps also ignores a transaction that is not newer than the last one in its committed log.
   const isKnown = txn.zxid <= (committedLog.at(-1)?.zxid ?? 0) && refusesGaps(behaviour)
   if (isKnown || isRefusedByCommittedLog(behaviour, committedLog, txn.zxid)) return
   peer.committedLog = castDraft([...committedLog, txn].slice(-behaviour.commitLogCount))

@@ -48,6 +48,8 @@ export function connectToLeader(draft: ZooKeeperDraft, id: number): void {
   drop(draft.quorumChannels, serverProcess(id), serverProcess(peer.leader))
   drop(draft.quorumChannels, serverProcess(peer.leader), serverProcess(id))
   const leader = peerOf(draft, peer.leader)
+  // A leader that does not serve yet still counts what this learner has sent before, so it keeps the record, as `closed`. The
+  // epoch 0 leaves the accepted epoch in that record as it is.
   if (leader.phase === "broadcast" || leader.learners[id] === undefined) delete leader.learners[id]
   else leader.learners[id] = castDraft({ ...newHandler(leader, id, 0), phase: "closed" })
   peer.connection = "open"
@@ -112,6 +114,8 @@ export function handleLeaderInfo(draft: ZooKeeperDraft, ensemble: EnsembleSetup,
     returnToLooking(draft, ensemble, id)
     return
   }
+  // A learner that had already accepted this epoch sends null as its current epoch, and the leader does not count that as a
+  // promise.
   const isNew = epoch > server.acceptedEpoch
   if (isNew) peerOf(draft, id).acceptedOnDisk = null
   server.acceptedEpoch = epoch
@@ -166,6 +170,7 @@ function beginSynchronisation(draft: ZooKeeperDraft, ensemble: EnsembleSetup, le
   recordPromises(draft, leader, peer.proposedEpoch ?? 0)
   serverOf(draft, leader).currentEpoch = peer.proposedEpoch ?? 0
   recordNewLeader(draft, serverOf(draft, leader), peer.proposedEpoch ?? 0)
+  // A leader that is a quorum on its own starts to serve at once.
   establish(draft, ensemble, leader)
 }
 

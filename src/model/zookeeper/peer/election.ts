@@ -142,7 +142,8 @@ function processSettledVote(
   }
   const outOfElection = { ...election.outOfElection, [from]: incoming }
   const isWithLeader = (id: number) => outOfElection[id] !== undefined && isSame(ensemble, outOfElection[id], incoming)
-  // A leader that stays with few followers must be able to gain more.
+  // With a user's quorum rules, a leader can stay with fewer followers than an election needs (`keepsQuorum`). Other servers must
+  // be able to join such a leader, so they count its followers in the same way.
   const { leader } = incoming.vote
   const isFollowed =
     leader === elector.id
@@ -191,7 +192,10 @@ function isSame(ensemble: EnsembleSetup, a: ReceivedVote, b: ReceivedVote): bool
   return (isSettled && !comparesWholeVotes(ensemble)) || (a.vote.zxid === b.vote.zxid && a.round === b.round)
 }
 
-/** A round stores votes without their version, and `Vote.equals` then ignores the epoch of servers that follow or lead. */
+/**
+ * Whether two votes are equal among the votes of one round. ZooKeeper stores those without the version of their message.
+ * `Vote.equals` then compares only the leader of two servers that follow or lead, and not the epoch.
+ */
 function isSameInRound(ensemble: EnsembleSetup, a: ReceivedVote, b: ReceivedVote): boolean {
   const isSettled = a.state !== "looking" && b.state !== "looking"
   return isSettled && !comparesWholeVotes(ensemble) ? a.vote.leader === b.vote.leader : isSame(ensemble, a, b)

@@ -13,7 +13,10 @@ export const endsWithAnyLeader = ({ behaviour }: EnsembleSetup, { state }: Recei
 /** A server joined a leader that had said in any round that it leads. */
 export const trustsOtherRounds = ({ behaviour }: EnsembleSetup): boolean => behaviour.leaderHeard === "ever"
 
-/** A vote as the round counts it. A server that trusts other rounds forgot there that the sender follows or leads. */
+/**
+ * A vote as it is stored among the votes of the round. An older server that trusted other rounds stored it as the vote of a
+ * looking server, even if the sender followed or led.
+ */
 export const countedInRound = (ensemble: EnsembleSetup, incoming: ReceivedVote): ReceivedVote =>
   trustsOtherRounds(ensemble) ? { ...incoming, state: "looking" } : incoming
 

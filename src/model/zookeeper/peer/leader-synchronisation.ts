@@ -37,6 +37,7 @@ export function synchroniseLearner(
   const handler = handlerOf(draft, leader, learner)
   const history = historyOf(draft, ensemble, leader)
   const plan = planSynchronisation(history, handler.lastZxid, ensemble.behaviour)
+  // The planned `packets` bring the learner up to the zxid `upTo`. Only with an unreleased fix does SNAP replace a planned TRUNC.
   const { packets, upTo } = avoidsTruncatingSnapshot(draft, ensemble, learner, plan) ? planSnapshot(history) : plan
   const first = packets[0]
   if (first?.kind === "SNAP" && ensemble.behaviour.snapshotTransfer === "fuzzy") {

@@ -28,6 +28,7 @@ export function beginSynchronising(
   const server = serverOf(draft, id)
   if (peerOf(draft, id).isAfterSnap) delete peerOf(draft, id).isAfterSnap
   if (packet.kind === "TRUNC") {
+    // The process ends if its log has no transaction at or above the zxid of TRUNC.
     if (!truncateLog(draft, behaviour, id, packet.zxid)) crash(draft, id)
     if (!server.up || !reloadDatabase(draft, behaviour, id)) return
     server.lastProcessed = packet.zxid

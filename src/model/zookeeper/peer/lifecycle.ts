@@ -172,6 +172,7 @@ export function start(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number
   peer.acceptedOnDisk = null
   renewVoteConnections(draft, id)
   loadDatabase(draft, behaviour, id)
+  // The current epoch can rise here only under `adoptsLaterEpoch`. Otherwise `checkStart` has refused such a disk.
   if (hasNoEpochFiles(behaviour)) guessEpochs(draft, behaviour, id)
   else server.currentEpoch = Math.max(server.currentEpoch, epochOf(server.lastProcessed))
   beginElection(draft, ensemble, id, null)

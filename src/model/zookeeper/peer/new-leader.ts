@@ -37,6 +37,7 @@ export function newLeaderSteps(
   const hasNew = logsOtherTransactions(behaviour) ? logsReceived(behaviour, synchronisation) : committed.length > 0
   const snapshot: NewLeaderStep[] = mode === "SNAP" || mode === "TRUNC" ? ["snapshot"] : []
   const log: NewLeaderStep[] = hasNew && !isObserver ? ["log"] : []
+  // `withEpochMisplaced` is null under the current rule. Under others, it puts the epoch before the log or leaves it out.
   return [...snapshot, ...(withEpochMisplaced(behaviour, log) ?? [...log, "epoch" as const]), "acknowledge"]
 }
 

@@ -33,7 +33,10 @@ export function addRequest(
 export const isClientWaiting = (draft: ZooKeeperDraft, id: number, client: ProcessName): boolean =>
   requestsOf(draft, id, client)[0]?.isAbandoned === false
 
-/** The leader has finished the next part of a client's oldest request: an operation, or opening the session. */
+/**
+ * The leader has finished the next part of a client's oldest request: an operation, or opening the session. `session` is the id
+ * of the opened session, and is not used for an operation.
+ */
 export function recordResult(
   draft: ZooKeeperDraft,
   behaviour: ZooKeeperBehaviour,

@@ -131,8 +131,8 @@ function finishRevalidation(
 }
 
 /**
- * The leader has sent everything that it had committed. The client gets its response once the server has applied all of
- * it.
+ * Handles the leader's response to a sync, which follows everything that the leader had committed. The client gets its response
+ * once this server has applied all of that. The null stands for the id of a new session, which a sync does not have.
  */
 export function handleSyncResponse(
   draft: ZooKeeperDraft,

@@ -52,7 +52,11 @@ export interface Synchronisation {
 /** A step before the acknowledgement of NEWLEADER. The server can crash between any two. */
 export type NewLeaderStep = "snapshot" | "log" | "epoch" | "acknowledge"
 
-/** A leader's record of one learner (`LearnerHandler`). */
+/**
+ * A leader's record of one learner (`LearnerHandler`). Its `phase` is `connected` after FOLLOWERINFO, `informed` after LEADERINFO
+ * and `promised` after ACKEPOCH. It is `serialising` while the leader's tree is being sent, `synchronising` until the learner's
+ * first ACK, then `synchronised`, and `upToDate` after UPTODATE.
+ */
 export interface LearnerHandler {
   /** `closed`: the learner has connected again, and the new connection has not delivered anything yet. */
   readonly phase:

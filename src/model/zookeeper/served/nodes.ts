@@ -13,6 +13,7 @@ export interface Acl {
 export interface ZnodeContent {
   readonly bytes: Uint8Array | null
   readonly acl: readonly Acl[]
+  /** The version of the ACL. */
   readonly aversion: number
   readonly ctime: number
   readonly mtime: number
@@ -52,7 +53,10 @@ export function firstTree(): DataTree {
   return { nodes: Object.fromEntries(nodes), sessions: {} }
 }
 
-/** `PathUtils.validatePath`. */
+/**
+ * Whether ZooKeeper accepts a path (`PathUtils.validatePath`). It must have no segment that is empty, `.` or `..`, and none of
+ * the control characters and Unicode ranges that ZooKeeper forbids.
+ */
 export const isValidPath = (path: string): boolean =>
   path === "/" || (path.startsWith("/") && !/\/\.{0,2}(\/|$)|[\p{Cc}\ud800-\uf8ff\ufff0-\u{10ffff}]/u.test(path))
 

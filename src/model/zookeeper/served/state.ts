@@ -15,7 +15,10 @@ import { serverProcess, type ZooKeeperDraft, type ZooKeeperState } from "../stat
 import { firstTree } from "./nodes.ts"
 import { ServedTree } from "./tree.ts"
 
-/** The state of an ensemble whose clients come and go. Nothing searches it, so effects change it in place. */
+/**
+ * The state of an ensemble whose clients come and go. Nothing searches it, so effects change it in place. The first tree has no
+ * transactions, so the last zxid of the peers is 0.
+ */
 export function createServedState({ servers, behaviour }: EnsembleSetup): ZooKeeperDraft {
   const tree = firstTree()
   return castDraft<ZooKeeperState>({
@@ -63,6 +66,7 @@ export function takeSnapshots(state: ZooKeeperDraft, leaderId: number): ServedTr
   for (const [id, server] of servers)
     if (leaderFor(state, Number(id)) === leaderId)
       Object.assign(server, { tree, snapshot: tree, snapshotZxid, log: [] })
+  // Only the last commit stays in the history, which would otherwise grow with every write.
   state.history.zkCommitted = state.history.zkCommitted.slice(-1)
   return tree
 }

@@ -78,6 +78,7 @@ function validateWrite(write: ServedZkWrite, { nodes }: DataTree): WriteError | 
   if (mode === undefined) return "BadArguments"
   if (mode.includes("ttl")) return "Unimplemented"
   if ("acl" in write && write.acl.length === 0) return "InvalidACL"
+  // A sequential node gets a number appended, so its requested path may end in a slash. The 0 stands for that number.
   if (isValidPath(mode.includes("sequential") ? `${path}0` : path)) return undefined
   return op === "create" && !nodes[parentOf(path)] ? "NoNode" : "BadArguments"
 }

@@ -18,9 +18,9 @@ import {
 import { arm } from "./watches.ts"
 
 /**
- * The zxid in a response: the last one that the server has applied. On a new leader this is (epoch, 0), which no other
- * server has (rule zookeeper.new-leader-zxid), except with `newEpochZxid: hidden`.
- * A snapshot at (epoch, 0) would then have to name its last transaction. The model looks it up in the history.
+ * The zxid in a response: the last one that the server has applied. On a new leader this is (epoch, 0), which no other server has
+ * (rule zookeeper.new-leader-zxid). With the unreleased fix `newEpochZxid: hidden`, it is the last real transaction before that.
+ * A snapshot at (epoch, 0) does not say which one that is, so the model also looks in the history.
  */
 export function shownZxid(
   { history }: ZooKeeperDraft,

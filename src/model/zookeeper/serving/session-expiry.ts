@@ -1,7 +1,8 @@
 /**
- * How the leader expires sessions. The model has no clock, so there are two actions. If a client is dead or cannot
- * reach the leader through any server, its session expires as a normal step of the protocol. If it is in contact, the
- * expiry is a fault and spends a budget. `isInContact` decides which case applies.
+ * How the leader expires sessions. The model has no clock, so there are two actions. If a client is dead or cannot reach the
+ * leader through any server, its session expires as a normal step of the protocol. If it is in contact, the expiry is a fault and
+ * spends a budget. `isInContact` decides which case applies. The flag `isLost` of the helpers selects a session that is out of
+ * contact (true) or in contact (false).
  */
 import { type Action, action } from "../../../engine/model.ts"
 import { invariant } from "../../../support/errors.ts"

@@ -8,6 +8,7 @@ import { endSession, newestTreeOf, writableLeader } from "./leader-writes.ts"
 export const lateRemovalOfEphemerals = (ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] =>
   ensemble.behaviour.sessionEnd === "removesEphemeralsLater" ? [removeEphemerals(ensemble)] : []
 
+/** Ends the session a second time, under the right rule, by which the transaction deletes its nodes. */
 const removeEphemerals = (ensemble: EnsembleSetup): Action<ZooKeeperState> =>
   action<ZooKeeperState, Record<string, never>>("RemoveEphemerals", {
     kind: "protocol",

@@ -59,6 +59,7 @@ export function fireWatches(
     }
 }
 
+/** Whether a persistent watch covers an event: one on its path, or a recursive one on that path or above it. */
 const alwaysWatches = (connection: ClientConnection | undefined, { type, path }: ZkWatchEvent): boolean | undefined =>
   connection?.persistentWatches?.includes(path) ||
   (type !== "NodeChildrenChanged" &&

@@ -26,7 +26,10 @@ import { createOperation, type NodeChange } from "./node-changes.ts"
 import { leaderHandles, learnerHandles } from "./packets.ts"
 import { eachLeader, eachPeer } from "./participants.ts"
 
-/** Proposing, logging, committing and applying transactions. */
+/**
+ * Proposing, logging, committing and applying transactions. In ApplyCommitted, `isRefused` means that a transaction is missing
+ * between the server's committed log and the next one. The server applies the next one all the same, and then looks for a leader.
+ */
 export const broadcastActions = (ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] => [
   action<ZooKeeperState, { leader: number }>("ProposeWrite", {
     kind: "workload",

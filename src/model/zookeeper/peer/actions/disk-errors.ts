@@ -42,7 +42,10 @@ const failsToTruncate = (ensemble: EnsembleSetup): Action<ZooKeeperState> =>
     effect: (draft, { server }) => failToTruncate(draft, ensemble, server),
   })
 
-/** A learner's snapshot claims the transaction that starts or ends a session, and has the sessions from before it. */
+/**
+ * A learner's snapshot claims the transaction that starts or ends a session, and has the sessions from before it. The empty list
+ * for `beginSnapshot` says that no node is written yet.
+ */
 const snapshotsOldSessions = (ensemble: EnsembleSetup): Action<ZooKeeperState> =>
   action<ZooKeeperState, { server: number }>("BeginSnapshotBeforeSessions", {
     kind: "workload",

@@ -109,6 +109,8 @@ const isComingTo = ({ vote, round }: Election, ensemble: EnsembleSetup, leader: 
 function isSupported(state: ZooKeeperView, ensemble: EnsembleSetup, leader: number): boolean {
   const isSupporter = (id: number) => id === leader || supports(state, ensemble, id, leader)
   if (state.peers[leader]?.phase !== "broadcast") return isQuorum(ensemble, "electionQuorum", leader, isSupporter)
+  // Older leaders count their observers too, as the last line does. If there are no observers, a user's quorum rule still
+  // decides.
   const isByRule = replacesZabQuorum(ensemble.replacedRules) && ensemble.behaviour.observers === 0
   if (isByRule || !countsObservers(ensemble)) return keepsQuorum(ensemble, getVoters(ensemble), leader, isSupporter)
   return peerIds(ensemble).filter(isSupporter).length >= quorumSize(ensemble.behaviour.electionQuorum, ensemble.servers)
@@ -144,7 +146,8 @@ function votesFor(state: ZooKeeperView, ensemble: EnsembleSetup, id: number, lea
   const peer = peers[id]
   const found = peers[leader]?.election
   if (peer?.state !== "looking" || !servers[id]?.up || found === undefined) return false
-  // The leader's reply has replaced its vote, and names a later epoch. Without other votes this election never ends.
+  // Among this server's votes, the leader's reply has replaced the leader's earlier vote. The reply names a later epoch, so it
+  // does not count as the same vote. Without other votes, the server's election never ends.
   if (peer.election.received[leader]?.state === "leading" && !peer.election.isDecided) return false
   if (!isComingTo(peer.election, ensemble, leader, found)) return false
   return connected(links, serverProcess(id), serverProcess(leader)) && !isElectionStalled(state, ensemble)

@@ -7,6 +7,7 @@ import type { DataTree } from "../../state.ts"
 export type NodeChange = "create" | "createBelow" | "delete" | "multi"
 
 const sequential: ZkWrite = { op: "create", path: `${parentPath}/n`, data: null, sequential: true }
+/** The name is fixed, so a multi with this create fails while the node exists. */
 const once: ZkWrite = { op: "create", path: `${parentPath}/once`, data: null }
 
 /** The operation for such a change, or null if the tree has no node for it. Nobody touches the lock. */

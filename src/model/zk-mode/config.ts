@@ -56,7 +56,7 @@ const clusterBudgets = sharedBudgets.extend({
   ),
 })
 
-/** The same, with rare faults that only this model has. They happen only where a scenario names them. */
+/** All budgets: those of `clusterBudgets`, and rare faults that happen only where a scenario names them. */
 const budgets = clusterBudgets.extend({
   failedIsrWrites: optionalBudget("The controller cannot store an ISR, and returns an unexpected error to the leader"),
   failedReassignments: optionalBudget(

@@ -10,7 +10,10 @@ import { reassignmentBehaviour } from "./behaviour/reassignment.ts"
 import { sessionsBehaviour } from "./behaviour/sessions.ts"
 import { topicsBehaviour } from "./behaviour/topics.ts"
 
-/** The key `kafka` of the model `cluster`: the shared keys, and the choices of the ZooKeeper mode. */
+/**
+ * The key `kafka` of the model `cluster`: the shared keys, and the choices of the ZooKeeper mode. `fixedInKraft` has choices
+ * about the shared broker that only this mode offers.
+ */
 export const kafkaConfig = brokersAndClients.extend({
   ...fixedInKraft,
   ...isrBehaviour,

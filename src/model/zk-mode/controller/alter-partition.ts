@@ -80,7 +80,10 @@ export function alterPartition(
   else respond(kafka, draft, me, request, result)
 }
 
-/** The same, but ZooKeeper rejects the write with an error that the controller does not expect. */
+/**
+ * Handles a request like `alterPartition`, except that any write to ZooKeeper fails with an error that the controller does not
+ * expect.
+ */
 export function failAlterPartition(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
@@ -145,9 +148,10 @@ function hasEligibleMembers(
 }
 
 /**
- * Handles ZooKeeper's response to the write of an ISR. If the node has another version than expected, it may hold this
- * very write, whose response was lost with the connection. Kafka rejects the request all the same. Returns `goesOn` if
- * it has started another task, and `done` if the leader has its response.
+ * Handles ZooKeeper's response to the write of an ISR. If the node has another version than expected, it may hold this very
+ * write, whose response was lost with the connection. Kafka rejects the request all the same. Returns `goesOn` if it has started
+ * another task, and `done` if the leader has its response. A failure at the path of a member's registration comes from an
+ * unreleased fix, which checks in the same write that no added member has restarted.
  */
 export function handleAlterPartitionWrite(
   kafka: ZkKafka,

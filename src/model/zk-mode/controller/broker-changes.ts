@@ -56,6 +56,7 @@ export function continueBrokerChanges(kafka: ZkKafka, draft: Draft<ClusterState>
     controller.shuttingDown = controller.shuttingDown.filter((other) => other !== broker)
     controller.offlineReplicas &&= controller.offlineReplicas.filter((replica) => !replica.startsWith(`${broker}/`))
   }
+  // A controller that overlooks restarts takes over the broker epoch of a restarted broker, without bringing it online again.
   for (const [id, epoch] of Object.entries(registered)) {
     const broker = Number(id)
     if (current.includes(broker)) controller.starting[broker] = epoch

@@ -47,6 +47,7 @@ export function handleControllerLookup(
   me: BrokerId,
   results: readonly ZkResult[],
 ): void {
+  // These are the results of the three reads in `lookUpController`.
   const [controller, , epoch] = results
   if (!epoch?.ok || epoch.version === undefined) return
   const isOwn = controller?.ok && controller.ephemeralOwner === draft.zkClients[brokerProcess(me)]?.session
@@ -70,7 +71,10 @@ export function handleControllerLookup(
     becomeController(kafka, draft, me, Number(epoch.data), epoch.version)
 }
 
-/** A controller finishes its event before it resigns. The read with which an event begins is not yet part of it. */
+/**
+ * A controller finishes its event before it resigns. The read with which an event begins is not yet part of it. Two reads do
+ * count: that of the failover, and `states`, which follows refused writes in the middle of an event.
+ */
 const isWithinEvent = (task: ControllerTask | null = null): boolean =>
   task !== null && (task.kind !== "reading" || task.event === "failover" || task.event === "states")
 
@@ -107,6 +111,7 @@ export function handleElectionResult(
   [result]: readonly ZkResult[],
 ): void {
   endCandidacy(draft, me, epoch)
+  // The second operation of the multi has written /controller_epoch. Every later write checks the version that it has produced.
   const version = result?.ok ? result.results?.[1] : undefined
   if (version?.ok && version.version !== undefined) becomeController(kafka, draft, me, epoch, version.version)
   else lookUpController(kafka, draft, me)
@@ -114,6 +119,7 @@ export function handleElectionResult(
 
 /**
  * A new controller knows nothing. It reads everything before it does anything (KafkaController.onControllerFailover).
+ * `isInFailover` is set only if one of the two rules that read it is in effect.
  */
 function becomeController(
   kafka: ZkKafka,

@@ -22,6 +22,8 @@ export function electLeader(
   const { isr } = stored
   const usual = strategy(replicas, isr, isActive, isUncleanAllowed)
   if (!replacedRules.electLeader) return usual
+  // The input has the same form in both modes, but this mode has no ELR and no last known leader. A rule gets the broker epochs
+  // only if the user has also added state and actions to the model (`extensionOf`).
   const input: ElectLeaderInput = {
     partition,
     election,

@@ -14,8 +14,9 @@ import { isTracked } from "./untracked-replicas.ts"
 
 /**
  * Takes the replicas of dead brokers offline. After a failure the elections come first, and topics that are being deleted are
- * left out (KafkaController.onReplicasBecomeOffline). A new controller begins with all their replicas (ReplicaStateMachine.startup).
- * Unless replicas leave one by one, `planTransitions` finds those of the other topics.
+ * left out (KafkaController.onReplicasBecomeOffline). A new controller begins with the replicas, and includes those topics
+ * (ReplicaStateMachine.startup). The replicas of all other topics are listed here only with `removesReplicasOneByOne`. Without
+ * that setting, `planTransitions` removes them from their ISRs in one write.
  */
 export function takeBrokersOffline(
   kafka: ZkKafka,

@@ -73,7 +73,10 @@ export function handleAssignmentWrite(
   resumeDeletions(controller)
 }
 
-/** For the properties: from now on the partition must have this target, or one that was requested after it. */
+/**
+ * For the properties: from now on the partition must have this target, or one that was requested after it. `asked` lists the
+ * requested targets, oldest first, so the earlier ones are dropped.
+ */
 function recordAcceptedTarget(
   draft: Draft<ClusterState>,
   partition: PartitionName,

@@ -75,7 +75,7 @@ export function resumeDeletionsLater(controller: Draft<ZkController>, released: 
   if (queuedTopics(controller).length > 0) controller.deletionsDue = [...released]
 }
 
-/** Does so now. Returns whether that was due. */
+/** Releases the topics and resumes the deletions, if `resumeDeletionsLater` has asked for that. Returns whether it had. */
 export function resumeDueDeletions(kafka: ZkKafka, controller: Draft<ZkController>): boolean {
   if (!controller.deletionsDue) return false
   releaseDeletions(kafka, controller, controller.deletionsDue)

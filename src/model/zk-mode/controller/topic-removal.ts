@@ -37,6 +37,7 @@ export function forgetTopic(kafka: ZkKafka, draft: Draft<ClusterState>, me: Brok
   }
   resumeElections(controller, isOfTopic)
   controller.notCreated &&= controller.notCreated.filter((partition) => !isOfTopic(partition))
+  // A later topic of this name starts with the brokers' default, so the name leaves the list only if that default is `off`.
   if (kafka.behaviour.uncleanElection === "off")
     controller.uncleanTopics &&= controller.uncleanTopics.filter((other) => other !== topic)
   delete controller.settingsVersions?.[topic]

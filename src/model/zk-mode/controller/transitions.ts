@@ -123,6 +123,8 @@ function nextLeaderAndIsr(
   if (leader === null || !isLive(leader)) return withoutDeadLeader(kafka, controller, partition, stored)
   const staying = isr.filter((broker) => stays(controller, partition, broker))
   if (leader !== leaving) return { leader, isr: staying.filter((broker) => broker !== leaving) }
+  // The leader is shutting down. Every broker that cannot lead counts as stopping here, so dead brokers leave the ISR in the same
+  // write.
   const handOver: typeof offlineElection = (replicas, members, canLead) =>
     controlledShutdownElection(replicas, members, canLead, (broker) => !canLead(broker))
   const isActive = (broker: BrokerId) => isEligible(controller, broker)

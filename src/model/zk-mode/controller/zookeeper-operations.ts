@@ -125,7 +125,10 @@ function topicRemoval(controller: ZkController, topic: TopicName): ZkWrite[] {
   return nodes.map((path) => ({ op: "delete", path, version: -1 }))
 }
 
-/** What the controller reads for an event. Each read also sets a watch, so that no later change is missed. */
+/**
+ * What the controller reads for an event. The reads set the watches again, so that no later change is missed. The default case is
+ * the failover, which reads everything.
+ */
 function buildReads(kafka: ZkKafka, event: ControllerEvent, partitions: readonly PartitionName[]): ZkOperation[] {
   const brokers: ZkOperation[] = [
     { op: "getChildren", path: paths.brokerIds, watch: true },

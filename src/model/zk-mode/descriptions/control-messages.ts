@@ -23,7 +23,7 @@ import type { ControlMessage } from "../messages.ts"
 import { metadataInZooKeeper } from "../metadata-in-zookeeper.ts"
 import type { ClusterState } from "../state.ts"
 
-/** The messages between controllers and brokers. */
+/** The messages between controllers and brokers. `from` and `to` are labels such as `broker 2`. */
 export function describeControlMessages(state: ClusterState, where: Where): readonly InFlightMessage[] {
   const isShown = newPartitionFilter(state, where)
   return [
@@ -81,6 +81,10 @@ export const describeControlRequests = (
     : []),
 ]
 
+/**
+ * Describes a request that has left a shown replica as it was. After StopReplica, the replica is not deleted or not stopped.
+ * After LeaderAndIsr, whose entries have a `leader`, it lacks a state that is current in ZooKeeper.
+ */
 function describeIgnored(
   before: ClusterState,
   after: ClusterState,

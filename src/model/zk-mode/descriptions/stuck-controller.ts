@@ -19,7 +19,10 @@ import { metadataInZooKeeper } from "../metadata-in-zookeeper.ts"
 import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
 
-/** Where the brokers and the controller of a cluster at rest differ from what ZooKeeper stores. */
+/**
+ * Where the brokers and the controller of a cluster at rest differ from what ZooKeeper stores. `where` has `answers` if the
+ * violation is that a broker's responses to clients have wrong metadata.
+ */
 export function explainStuckController(state: ClusterState, where: Where): readonly string[] {
   const metadata = metadataInZooKeeper(state)
   const running = brokerIds(state).filter((id) => isUp(state, id))

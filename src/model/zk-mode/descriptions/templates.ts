@@ -31,7 +31,10 @@ export const actionDescriptions: ActionDescriptions = {
   DeleteControllerNode: ["somebody", "deletes the node /controller"],
 }
 
-/** Where the properties about the controller and its nodes are violated. */
+/**
+ * The sentences for violations, by the name of the property or by the `what` of its details. Of several sentences, the first one
+ * whose fields all exist is used.
+ */
 export const violationTemplates: ViolationTemplates = {
   "one-controller-acts": [
     "Brokers {brokers} both act as the controller of epoch {controllerEpoch}.",

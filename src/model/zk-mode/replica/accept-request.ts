@@ -20,6 +20,7 @@ export function acceptsRequest(
   if (!broker || broker.brokerEpoch === null) return false
   if (isRefused(kafka.behaviour, broker, broker.brokerEpoch, request)) return false
   broker.controllerEpoch = Math.max(broker.controllerEpoch, request.controllerEpoch)
+  // For the properties: a broker that ignores broker epochs has accepted a request for one of its earlier registrations.
   if (request.brokerEpoch < broker.brokerEpoch)
     draft.history.misdirected.push({ broker: id, request: request.kind, sentTo: request.brokerEpoch })
   return true

@@ -3,7 +3,7 @@
  * `/brokers/ids/<id>`, whose czxid becomes its broker epoch. If the node exists already, it looks up which session owns
  * it. Once it is registered, `resume` repeats the requests whose responses it may have lost.
  *
- * Each request carries a `purpose`, by which actions.ts passes the response to one of the `handle…` functions here.
+ * Each request carries a `purpose`, by which actions/zookeeper-client.ts passes the response to one of the `handle…` functions here.
  */
 import type { Draft } from "immer"
 import { brokerProcess, replicaName } from "../../broker/names.ts"
@@ -51,15 +51,19 @@ export function handleConnection(kafka: ZkKafka, draft: Draft<ClusterState>, bro
     register(draft, broker)
 }
 
-/** The id of the cluster in ZooKeeper. The cluster of the start has none. */
+/**
+ * The id of the cluster in ZooKeeper. The cluster with which a run begins has none. Only one that `beginCluster` has begun has an
+ * id.
+ */
 function storedClusterId(draft: Draft<ClusterState>, broker: BrokerId): number | undefined {
   const server = draft.zkClients[brokerProcess(broker)]?.server ?? null
   return server === null ? undefined : (draft.servers[server]?.tree.nodes[paths.clusterId]?.data as number | undefined)
 }
 
 /**
- * Whether a broker that starts refuses to, because its data are of an earlier cluster (InconsistentClusterIdException). The id of
- * a cluster is the last topic id that was given before. So its own topics have larger ids, and all others are of earlier clusters.
+ * Whether a starting broker exits because its data belongs to an earlier cluster (InconsistentClusterIdException). Topic ids
+ * count up, and the id of a cluster is the last topic id that was given out before it began. So its own topics have larger ids,
+ * and all others belong to earlier clusters. A missing replica counts as one of this cluster.
  */
 const isOfOtherCluster = (
   { behaviour, partitions }: ZkKafka,
@@ -104,7 +108,7 @@ export function handleRegistration(
 
 /**
  * ZooKeeper is empty, so a broker that starts begins a new cluster. It creates the nodes that every cluster needs, and registers
- * (KafkaZkClient.createTopLevelPaths). A broker with data rejects that too.
+ * (KafkaZkClient.createTopLevelPaths). A broker that still has replicas of the earlier cluster refuses to start instead.
  */
 function beginCluster(kafka: ZkKafka, draft: Draft<ClusterState>, broker: BrokerId): void {
   const clusterId = draft.counters.topicIds
@@ -145,7 +149,10 @@ export function handleOwnerGone(kafka: ZkKafka, draft: Draft<ClusterState>, brok
   if (!isRegistered && triesAgain) register(draft, broker)
 }
 
-/** Since KAFKA-7165 Kafka reads the owner of a node that may not exist. A broker that starts exits, and its supervisor tries again. */
+/**
+ * Whether a registration fails if the node that has prevented it is gone when the broker reads its owner. Since KAFKA-7165 that
+ * read throws. A running broker then stays unregistered. A starting one exits, and its supervisor tries again.
+ */
 const failsAtVanishedNode = ({ behaviour }: ZkKafka): boolean =>
   behaviour.formerRegistration === "replaced" && behaviour.vanishedRegistration === "failed"
 
@@ -197,6 +204,7 @@ export function handleTopicConfigs(
     if (node?.ok) broker.minInsyncReplicas[topic] = (node.data as StoredSettings).minInsyncReplicas
   }
   refreshLogSettings(kafka, draft, id)
+  // A fix that no release has: a lower min.insync.replicas commits the records that have waited for a larger ISR.
   if (commitsAtLowerMinIsr(kafka.behaviour))
     for (const partition of kafka.partitions) advanceHighWatermark(kafka, draft, id, partition)
   const isUnclean = results.some((result) => result.ok && allowsUncleanElection(result))

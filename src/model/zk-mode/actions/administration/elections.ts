@@ -101,7 +101,10 @@ export function elect(
   return "NONE"
 }
 
-/** A replaced election rule could move the leader in every periodic check, so that the cluster never comes to rest. */
+/**
+ * Whether a preferred election would make the first replica the leader. The periodic check acts only then. A user's election rule
+ * could otherwise move the leader in every check, and the cluster would never settle.
+ */
 function electsFirstReplica(
   kafka: ZkKafka,
   state: Visible<ClusterState>,

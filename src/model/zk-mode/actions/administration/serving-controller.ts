@@ -12,7 +12,7 @@ import type { ZooKeeperPurpose } from "../../zookeeper-purpose.ts"
 export const servingController = (state: Visible<ClusterState>, broker: BrokerId) =>
   isUp(state, broker) && canRequest(state, brokerProcess(broker)) ? state.controllers[broker] : null
 
-/** The same, if it handles no event at the moment. */
+/** The serving controller of a broker, if it handles no event at the moment. */
 export function idleController(state: Visible<ClusterState>, broker: BrokerId): ZkController | null {
   if (state.controllers[broker] === null) return null
   const controller = servingController(state, broker)

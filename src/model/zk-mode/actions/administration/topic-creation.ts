@@ -33,7 +33,10 @@ export const createTopic = (kafka: ZkKafka): Action<ClusterState> =>
     effect: (draft, choice) => create(kafka, draft, choice),
   })
 
-/** A client asks a broker for a topic that the broker does not know, and so the topic is created. */
+/**
+ * A client asks a broker for a topic that the broker does not know, and so the topic is created. `recordReturn` notes for the
+ * properties that a deleted topic has come back in this way.
+ */
 export const createMissingTopic = (kafka: ZkKafka): Action<ClusterState> =>
   action<ClusterState, NewTopic & BrokerAndClient>("CreateMissingTopic", {
     kind: "workload",
@@ -70,6 +73,8 @@ function create(kafka: ZkKafka, draft: Draft<ClusterState>, { broker, topic, sta
   const controller = draft.controllers[broker]
   if (!controller) return
   const { partitions: many, replicationFactor, replicas, minInsyncReplicas } = topicConfig(kafka, topic)
+  // Kafka picks the first broker, and the distance (`shift`) from a first replica to the second, at random. The model tries each
+  // first broker, and uses the same number for the distance.
   const start = { startIndex, shift: startIndex, firstPartition: 0 }
   const assignment =
     replicas?.map((brokers) => [...brokers]) ??

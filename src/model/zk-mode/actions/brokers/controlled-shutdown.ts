@@ -76,7 +76,10 @@ export function controlledShutdownActions(kafka: ZkKafka, ensemble: EnsembleSetu
     },
   )
 
-  /** The controller keeps the request, and handles it when it has ZooKeeper again. */
+  /**
+   * The broker stops waiting for a controller that is blocked without ZooKeeper. That controller keeps the request, and handles
+   * it when it has a connection again.
+   */
   const controlledShutdownTimesOut = action<ClusterState, Choice>("ControlledShutdownTimesOut", {
     kind: "protocol",
     cites: ["kafka.shutdown-timeout"],

@@ -22,7 +22,7 @@ export function diskFailureActions(kafka: ZkKafka): Action<ClusterState>[] {
   })
 
   /**
-   * The broker leaves a notification in ZooKeeper. The controller then sends LeaderAndIsr, which the broker responds
+   * The broker leaves a notification in ZooKeeper. The controller then sends LeaderAndIsr, to which the broker responds
    * with KAFKA_STORAGE_ERROR for these replicas. A new controller sends that request anyway. The model makes this
    * exchange one step: the controller adds the replicas to `offlineReplicas`, and holds the elections as soon as it is
    * idle.

@@ -10,7 +10,10 @@ import type { ZkBehaviour, ZkKafka } from "../../kafka.ts"
 import type { ClusterState } from "../../state.ts"
 import { stopBroker } from "./lifecycle.ts"
 
-/** A broker writes its high watermarks, closes its logs, and leaves a file that says so. */
+/**
+ * A broker writes its high watermarks, closes its logs, and leaves a file that says so. The status `crashed` stands for any
+ * stopped process that can be restarted.
+ */
 export function stopCleanly(kafka: ZkKafka, draft: Draft<ClusterState>, broker: BrokerId): void {
   checkpointAtShutdown(kafka, draft, broker)
   stopBroker(kafka, draft, broker, "crashed")

@@ -54,6 +54,7 @@ function skipPartition(
 ): void {
   for (const [index, next] of partitions.entries()) if (index !== failed) applyPartitionState(kafka, draft, id, next)
   const broker = draft.brokers[id]
+  // A broker starts to checkpoint its high watermarks after its first LeaderAndIsr.
   if (broker) broker.checkpoints = true
 }
 

@@ -18,6 +18,9 @@ export const without = (replicas: readonly BrokerId[], others: readonly BrokerId
 export const intersect = (replicas: readonly BrokerId[], others: readonly BrokerId[]): BrokerId[] =>
   replicas.filter((one) => others.includes(one))
 
-/** All subsets of a set, the empty one first. */
+/**
+ * All subsets of a set, the empty one first. Each bit of the number `chosen` says whether the replica at that position is a
+ * member.
+ */
 export const subsets = (replicas: readonly BrokerId[]): readonly BrokerId[][] =>
   Array.from({ length: 2 ** replicas.length }, (_, chosen) => replicas.filter((_, at) => (chosen >> at) % 2 === 1))

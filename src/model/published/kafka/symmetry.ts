@@ -7,7 +7,10 @@ import type { LeaderAndIsr, PublishedState } from "./state.ts"
 export const renameIds = (replicas: readonly BrokerId[], image: Image): BrokerId[] =>
   replicaSet(replicas.map((replica) => image(replica)))
 
-/** Renames the leader and the ISR in a part of the state that has them. */
+/**
+ * Renames the leader and the ISR in a part of the state that has them. The engine can pass one field at a time, so either may be
+ * missing.
+ */
 const renameReplicas = <T extends LeaderAndIsr>(part: T, image: Image): T => ({
   ...part,
   ...("leader" in part && { leader: image(part.leader) }),

@@ -18,7 +18,10 @@ export interface Kip966EpochEnd {
   readonly offset: number
 }
 
-/** The fields of each type of message. */
+/**
+ * The fields of each type of message. A broker registers with the epoch of its last registration, or with 0 after an unclean
+ * stop. `metadataOffset` is the length of the controller's metadata log when the request arrived.
+ */
 export interface Kip966Messages {
   readonly RegisterBrokerRequest: { readonly brokerEpoch: number; readonly incarnationId: number }
   readonly RegisterBrokerResponse: {

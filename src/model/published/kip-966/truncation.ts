@@ -19,7 +19,10 @@ export function endOfEpoch(
   return { epoch: before?.epoch ?? epoch, offset: later < 0 ? leoOf({ log }) : later + 1 }
 }
 
-/** The part of a follower's log that its leader has too. */
+/**
+ * The part of a follower's log that its leader has too. `diverging` is the leader's response: the last epoch that both may share,
+ * and where it ends in the leader's log.
+ */
 export function truncateLog(
   follower: Pick<Kip966Broker, "log" | "metadata">,
   diverging: Kip966EpochEnd,

@@ -54,7 +54,10 @@ function describeStep(before: KraftState, after: KraftState, { action, choice }:
   ]
 }
 
-/** The name of the action has the message: `HandleRequestVoteRequest` handles a vote request. */
+/**
+ * Derives the name of the message from that of the action: `HandleRequestVoteRequest` gives `vote request`, and
+ * `RejectFetchRequest` gives `fetch request`.
+ */
 function describeReceipt(action: string, to: string, from: string): Happening {
   const message = action.replace(/^(?:(?:Accept|Reject|Diverging)(?=FetchRequest)|Handle)(?:Request(?=Vote))?/, "")
   const says = message.replaceAll(/(?<=[a-z])(?=[A-Z])/g, " ").toLowerCase()

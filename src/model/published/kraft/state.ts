@@ -67,7 +67,7 @@ export const serverIn = <S>(
   id: KraftServerId,
 ): S => servers[id] as S
 
-/** The same number for each server, as a leader begins with. */
+/** The end offset 0 for each server, with which a leader begins. */
 export const noOffsets = (config: Pick<KraftConfig, "servers">): Record<KraftServerId, number> =>
   Object.fromEntries(serverIds(config).map((id) => [id, 0]))
 

@@ -30,7 +30,7 @@ const renameBag = (bag: MessageBag, image: Image): MessageBag =>
 /** All ids in the name of a channel are those of servers. */
 const renameChannel = (channel: string, image: Image): string => channel.replace(/\d+/g, (id) => renameId(id, image))
 
-/** Renames the servers in a part of a server's state. */
+/** Renames the servers in a part of a server's state. The engine can pass one field at a time, so any of them may be missing. */
 const renameServer = (part: KraftServer, image: Image): KraftServer => ({
   ...part,
   ...("votedFor" in part && { votedFor: image(part.votedFor) }),

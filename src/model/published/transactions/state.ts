@@ -29,6 +29,7 @@ export interface TxnSpecMetadata {
   readonly state: "Empty" | "Ongoing" | "PrepareAbort" | "CompleteAbort"
   readonly pid: number
   readonly epoch: number
+  /** The epoch before the last InitPid, or -1. No action decides by it, but the specification has it. */
   readonly lastEpoch: number
 }
 

@@ -31,7 +31,10 @@ export interface ZabServer {
   /** The epoch of the last leader whose history it took over: f.a in the paper. */
   readonly currentEpoch: number
   readonly history: readonly ZabTxn[]
-  /** How much of the history is committed, and the last committed transaction. The index can be -1. */
+  /**
+   * How much of the history is committed, and the last committed transaction. The index is -1 if COMMITLD has named a zxid that
+   * occurs twice in the history.
+   */
   readonly lastCommitted: { readonly index: number; readonly zxid: Zxid }
   /** The leader that a follower is connected to. */
   readonly connectInfo: ZabServerId | null

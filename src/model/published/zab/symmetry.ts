@@ -57,6 +57,7 @@ function renameChannel(name: string, image: Image): string {
   return channelName(from as ZabServerId, to as ZabServerId)
 }
 
+/** The engine can pass one field of the recorder at a time. Only `pc`, the last action with its servers, contains ids. */
 function renameRecorder(part: ZabRecorder, image: Image): ZabRecorder {
   if (part.pc === undefined) return part
   const [name, ...servers] = part.pc

@@ -135,6 +135,7 @@ function initialHistory(
 
 type Summary = ZabServer["ackeRecv"][ZabServerId]
 
+/** Compares by epoch, and then by last zxid. The text of the histories breaks a tie, so that server ids do not. */
 function isMoreRecent(one: Summary, other: Summary): boolean {
   const difference = one.peerLastEpoch - other.peerLastEpoch || lastZxid(one.peerHistory) - lastZxid(other.peerHistory)
   return difference === 0 ? valuesOf(one) > valuesOf(other) : difference > 0

@@ -60,8 +60,8 @@ export function initialAsyncIsr({ replicas }: AsyncIsrConfig): AsyncIsrState {
 export const endOf = ({ offsets }: Pick<AsyncIsrState, "offsets">, replica: BrokerId): number => offsets[replica] ?? 0
 
 /**
- * The smallest log end of all replicas that may be in the ISR by now. It is computed from the current state each time,
- * so it can fall.
+ * The smallest log end of all replicas that may be in the ISR by now. It is computed from the current state each time, so it can
+ * fall. That is why `computeHighWatermark`, which never goes below the previous value, gets 0 as that value.
  */
 export function highWatermark(
   state: Pick<AsyncIsrState, "leader" | "offsets">,

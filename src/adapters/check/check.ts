@@ -34,11 +34,15 @@ import { findMissingForRule, findUnshownForRule, listUnusedInputNotes, refuseIdl
 /** So many runs of a check are made twice, to see whether the adapter is deterministic. */
 const repeatedRuns = 10
 /**
- * Each worker gets so many runs ahead of the oldest one, which may be slow because it is about to report a stall. The lead is also
- * at most the number of runs that have passed, so that an early failure shares the time with few others.
+ * For each worker, so many runs may begin ahead of the oldest unfinished one, which may be slow because it is about to
+ * report a stall. The lead is also at most the number of runs that have passed, so that an early failure does not
+ * compete for time with many other runs.
  */
 const leadMax = 4
-/** Labels that are no message types must not fill the memory. */
+/**
+ * The most message types that a report counts by name. An adapter whose labels all begin with different words would
+ * otherwise fill the memory.
+ */
 const countedNamesMax = 50
 /** If known failures cut more of the runs short, a pass would say too little. */
 const cutShortShareMax = 0.9
@@ -92,7 +96,8 @@ export class AdapterCheck {
     const [first] = this.#connections
     const changed = await this.#replayKnown()
     if (changed) return this.#report(await this.#examine(changed))
-    // A known failure that ends the program would end the runs of all its clusters.
+    // Siblings are left out if a known failure has ended the program, because each further hit would end the runs of all its
+    // clusters.
     const usable = this.#connections.filter(({ isSibling }) => !(isSibling && first.hasEnded?.()))
     const failed = await this.#search(replay === undefined ? usable : [first], runCount, budget)
     if (failed) return this.#report(await this.#examine(failed))
@@ -174,6 +179,7 @@ export class AdapterCheck {
       }
     }
     const work = async (connection: AdapterConnection): Promise<void> => {
+      // The first run begins even after a stop.
       while (!isOver && begun < end && !(begun > firstNumber && shouldStop())) {
         const oldest = unfinished.get(this.#runCount)
         if (oldest && begun - this.#runCount > Math.min(this.#runCount, leadMax * connections.length)) {
@@ -286,6 +292,7 @@ export class AdapterCheck {
     const used = all.filter((op) => operations.has(op))
     const report: Omit<AdapterReport, "text"> = {
       ...decide({
+        // Whether Quorate has chosen the faults, or the user has given them in a file.
         faults: replay === undefined ? "search" : "given",
         findings: [...(difference ? [difference] : []), ...known.listFindings()],
         accepted: { bugs: [...this.#plan.known.keys()] },

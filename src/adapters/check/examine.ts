@@ -18,7 +18,10 @@ import { formatSymptom } from "./symptom.ts"
 
 /** About the steps of a passing run, for a check that has had none. */
 const usualStepCount = 500
-/** Shrinking waits for each response of a program. A step then takes about so many times as long as beside other clusters. */
+/**
+ * Shrinking makes one run at a time, and so waits for each response of a program. A step then takes about so many times
+ * as long as in a search, where many clusters share the program.
+ */
 const roundTripCost = 3
 
 const notes = {
@@ -94,7 +97,10 @@ function estimatePassingSteps(
   return (stepsOfRun * plan.usualRunCount) / (connection.sharesProgram ? roundTripCost : 1)
 }
 
-/** A request has several steps, so the run is made once more with one step in each. That takes another timeout. */
+/**
+ * If a batch has timed out, the run is made once more with one step in each request, to learn which step hangs. That
+ * takes another timeout.
+ */
 async function findHangingStep(
   failed: FinishedAdapterRun,
   { connection, options, runner }: FailedCheck,
@@ -116,6 +122,7 @@ async function adviseOn(
   { connection, runner, addNote }: FailedCheck,
 ): Promise<void> {
   if (rule === "no-flood") return
+  // The only event is a recovery, with the id 1, in which a leader must stay for two election timeouts.
   const events = [{ ...newRecovery(1, run.nodes), idle: true, count: 2, finishes: run.events.at(-1)?.finishes }]
   const calm = await runner.makeRun(connection, { ...run, events }).catch(() => undefined)
   if (!(calm?.failure instanceof RuleViolation) || calm.failure.rule !== rule) return

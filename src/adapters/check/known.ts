@@ -63,6 +63,7 @@ const triggers: Readonly<Record<string, readonly string[]>> = {
 const listTriggers = ({ events }: AdapterRun): readonly string[] => [...new Set(events.flatMap(listEventTriggers))]
 
 function listEventTriggers(event: AdapterEvents[number]): readonly string[] {
+  // Only the events of single nodes have an `id`.
   const { name, cut, finishes = [] }: Partial<NodeEvent> = "id" in event ? event : {}
   return [
     ...[event.op, ...finishes].flatMap((op) => triggers[op] ?? []),
@@ -99,8 +100,9 @@ function listMissingTriggers(run: AdapterRun, known: AdapterRun): readonly strin
 }
 
 /**
- * The run without snapshots and power loss, where the known run has none. Unlike other events, they can go without changing who
- * leads. So a failure that goes with them probably has its cause there. Undefined if the run has nothing to leave out.
+ * The run without its snapshots, and with crashes in place of its power losses, as far as the known run has none. Unlike
+ * other events, these can be left out without changing who leads. So if the failure disappears with them, they are
+ * probably its cause, and it is another bug. Undefined if the run has nothing to leave out.
  */
 function withoutDiskEvents(run: AdapterRun, known: AdapterRun): AdapterRun | undefined {
   if (run.subject !== "nodes") return undefined
@@ -124,8 +126,9 @@ async function isSameBug(found: FinishedAdapterRun, known: AdapterRun, makeRun: 
 
 /** What known failures did to one run. */
 export interface KnownHits {
+  /** The files of all known failures that the run has hit. */
   readonly files: readonly string[]
-  /** Those of the failure that ended the run. */
+  /** The files of the known failure that ended the run, if one did. */
   readonly endedBy: readonly string[]
 }
 

@@ -16,7 +16,10 @@ import { readSavedRun, type SavedAdapterRun } from "./saved-run.ts"
 
 type AdapterSubject = AdapterRun["subject"]
 
-/** Only an even size shows whether half of the nodes count as a majority. Steps are cheap, and races are rare. */
+/**
+ * A quorum also gets 4 nodes, because only an even size shows whether half of the nodes count as a majority. Single
+ * nodes get more runs, because their steps are cheap and races are rare.
+ */
 const defaults = {
   partition: { nodes: [referenceDefaults.nodes], runs: 100, depth: 30, shrinkRuns: 1000 },
   quorum: { nodes: [3, 4, 5], runs: 100, depth: 30, shrinkRuns: 1000 },
@@ -78,8 +81,10 @@ export function planAdapterRuns(
     const nodes = sizes[takesTurns ? number % sizes.length : Math.floor(number / runsOfSize)] as number
     // Its position among the runs of its cluster size in all shards, which decides its seed.
     const place = (takesTurns ? Math.floor(number / sizes.length) : number % runsOfSize) * count + index - 1
+    // A budget can allow more runs than there are `seeds`. The shift keeps the further seeds in the range of `fc.nat`.
     const setup = { nodes, seed: seeds[place] ?? mixHash(seeds[0] as number, place) >>> 1 }
     if (subject === "nodes") return { subject, ...setup, events: [], randomEvents: depth }
+    // The runs grow longer, and reach the full depth halfway through.
     const length = Math.ceil(depth * Math.min(1, (2 * (place + 1)) / runs))
     return {
       subject,

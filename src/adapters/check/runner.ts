@@ -15,7 +15,7 @@ const detoursMax = 4
 
 const passedAgainNote = "The adapter is not deterministic: the same events did not fail a second time."
 
-/** A run of the search. Its failure is a new one. */
+/** A run of the search. Its `failure` is never a known one; `hits` lists those. */
 export type SearchedRun = FinishedAdapterRun & { readonly hits?: KnownHits }
 
 /** All workers of a check share one runner. Each method takes the connection of the worker that calls it. */
@@ -62,7 +62,8 @@ export class AdapterRunner {
 
   /** Replays the run of a known failure, to see whether it still fails with this adapter. */
   async addKnown(connection: AdapterConnection, file: string, { run, ...saved }: SavedAdapterRun): Promise<void> {
-    // Only an adapter for a whole cluster may have real timers.
+    // A whole cluster may have real timers, so its run gets several attempts to fail. Single nodes are deterministic, and
+    // get one.
     for (let left = run.subject === "nodes" ? 1 : replayRuns; ; left -= 1) {
       const finished = await this.makeRun(connection, run, newNodeReplay(false))
       const { failure } = finished
@@ -102,7 +103,7 @@ export class AdapterRunner {
   async repeat(connection: AdapterConnection, first: FinishedAdapterRun): Promise<FinishedAdapterRun | undefined> {
     if (first.listSteps === undefined || this.limits.shouldStop()) return undefined
     const again = await this.makeRun(connection, first.run).catch(() => undefined)
-    // Another cluster may have ended the program.
+    // In a shared program, another cluster may have ended the program, so a new failure says nothing about determinism.
     const isCutShort = this.limits.shouldStop() || (connection.sharesProgram && again?.failure && !first.failure)
     if (again === undefined || isCutShort) return again
     // The steps of a counterexample are the more useful ones to name.

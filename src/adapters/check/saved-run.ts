@@ -77,7 +77,7 @@ const savedNodeRun = z
 
 /** How a run failed when a check saved it. A file that was written by hand may say neither. */
 export interface SavedFailure {
-  /** The rule. All events of the run were possible then. */
+  /** The rule that the run violated. If it is set, all events of the run were possible when it was saved. */
   readonly violated?: string | undefined
   /** What `formatSymptom` made of the message. */
   readonly symptom?: string | undefined

@@ -13,11 +13,14 @@ import type { AdapterRun, FinishedAdapterRun } from "../result/finished-run.ts"
 import { type ShrinkBudget, shrinkAdapterRun } from "./shrink-run.ts"
 import { haveSameSymptom } from "./symptom.ts"
 
-/** A longer run is often a local minimum, so other random runs get a chance to shrink further. */
+/** A shrunk run with more events than this is often a local minimum, so other random runs get a chance to shrink further. */
 const shortEventCounts = { partition: 8, quorum: 8, nodes: 12 } as const
 /** An error may end the program, which then has to start again. */
 const errorShrinkRunsMax = 100
-/** In election timeouts. The next is tried if a shrunk stall turns out to be a slow recovery. */
+/**
+ * How long a recovery waits during shrinking, in election timeouts. The next is tried if a shrunk stall turns out to be
+ * a slow recovery.
+ */
 const patiences = [12, 36, fullPatience] as const
 
 const limitNote = "Shrinking ended early, so a shorter run may exist. Its limit is shrinkRuns (--shrink-runs)."
@@ -66,7 +69,8 @@ async function shrinkAmongRuns(failed: FinishedAdapterRun, context: ShrinkContex
     context,
     failed.failure instanceof AdapterError ? Math.min(runsMax, errorShrinkRunsMax) : runsMax,
   )
-  // No stall counts here, so only a failure within a recovery needs a long one.
+  // The failure is no stall, so recoveries can give up early. Only a failure that happens within a recovery needs the full
+  // patience.
   if (failed.run.events.at(-1)?.op !== "recover") budget.patience = patiences[0]
   let best = await shrinkAdapterRun(failed, budget)
   if (budget.isSpent()) context.addNote(limitNote)

@@ -110,6 +110,8 @@ export async function testAdapterProgram(
       const send: SendOperation = (op, fields) => {
         if (op === "steps")
           return messages?.take(fields.steps as NodeStep[], (steps, keep) => program.send(op, address({ steps }), keep))
+        // For single nodes, every other operation is `start` or `stop`, so the messages of the last run are no longer
+        // needed.
         messages?.release()
         if (op === "start" && subject === "nodes") messages = memory.beginRun()
         return op === "stop" && !has(op) ? undefined : program.send(op, address(fields))
@@ -138,7 +140,7 @@ export async function testAdapterProgram(
     if (options.shouldStop?.()) for (const program of programs) program.fail("the check was stopped")
   }, stopPollMs)
   try {
-    // The first copy may have to compile the program.
+    // The first copy starts alone, because its command may have to compile the program.
     const [first, ...siblings] = (await connect(0)) as [AdapterConnection, ...AdapterConnection[]]
     onSubject(first.subject)
     const others = await Promise.all(Array.from({ length: workers - 1 }, (_, at) => connect(at + 1)))

@@ -45,7 +45,10 @@ export function findUnshownForRule(rule: string, { seen }: RunCounts): string | 
   return needsEntries && !seen.has("statusesWithEntries") ? "entries in raft.terms" : undefined
 }
 
-/** It needs a finished run, because only that shows the steps and the status of an adapter in this process. */
+/**
+ * Throws for a setting or a skipped rule that would have no effect. It needs the counts of a finished run, because only
+ * a run shows the steps and the status of an adapter in this process.
+ */
 export function refuseIdleOptions(
   skipRules: readonly string[],
   connection: AdapterConnection,
@@ -66,7 +69,10 @@ export function refuseIdleOptions(
   }
 }
 
-/** One node class may serve several adapters, so these are only named. */
+/**
+ * Notes on status keys and steps that the check does not use. They are not refused, because one node class may serve
+ * several adapters.
+ */
 export function listUnusedInputNotes({
   unusedStatusKeys = new Set(),
   settings,

@@ -8,6 +8,7 @@ import type { ImplementationAdapter, ImplementationEvent, QuorumSetup } from "..
 import { sampleValues } from "../sample.ts"
 
 export type AdapterSubject = ImplementationAdapter["subject"]
+/** An event in which the number of a node has replaced "leader". */
 export type ResolvedEvent = ImplementationEvent<number>
 type EventName = ImplementationEvent["op"]
 
@@ -34,7 +35,10 @@ const observations = {
   quorum: ["leaders", "committed", "linearizableRead", "writeConcurrently"],
 } as const
 
-/** The operations that decide what a check covers. Only a quorum has races that need `settle`. */
+/**
+ * The operations that decide what a check covers. `settle` is among them only for a quorum, because only its faults can
+ * skip settling.
+ */
 export const listCheckedOperations = (subject: AdapterSubject): readonly string[] => [
   ...Object.keys(eventWeights[subject]),
   ...observations[subject],
@@ -155,7 +159,8 @@ export function generateAdapterEvents(
     { op: "write", node: "leader" },
   ]
   if (subject === "partition") return [...events, ...recovery]
-  // These come on top of the depth, so that an adapter without them loses no faults.
+  // Each event may be followed by a read or by concurrent writes. These come on top of the depth, so that an adapter without
+  // them gets no fewer faults.
   const request = fc.oneof(
     ...(["linearizableRead", "writeConcurrently"] as const).map((op) => eventArbitrary(subject, nodes, op)),
   )

@@ -8,6 +8,7 @@ export interface SubjectOracle {
   /** The node for which `leader` stands in an event. */
   readonly leader: number | null
   start(): Promise<AdapterRule | undefined>
+  /** Whether the event can be performed now. A run skips it otherwise. */
   allows(event: ResolvedEvent): boolean
   perform(event: ResolvedEvent): Promise<AdapterRule | undefined>
 }

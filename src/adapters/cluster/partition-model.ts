@@ -57,10 +57,12 @@ interface ProtocolChoice {
 }
 
 const partition = partitionName(modelTopic, 0)
+/** By event: from which servers the broker is cut off. `quorum` is the KRaft controller. */
 const cutSides = { cut: "all", cutFromController: "quorum", cutFromBrokers: "brokers" } as const
+/** No server is ever paused, and the controller never fails. */
 const workingQuorum = { paused: { broker: [], quorum: [] }, hasQuorum: true, isFailover: false }
 
-/** Applies an adapter's events to the model that lockstep compares with real Kafka. */
+/** Applies an adapter's events to the model, through the same driver that compares the model with recordings of real Kafka. */
 export class PartitionModel {
   readonly nodes: readonly number[]
   readonly initial: SettledPartition
@@ -76,6 +78,7 @@ export class PartitionModel {
         `expected a min ISR of at most ${nodes}, the number of nodes, found ${minInsyncReplicas}`,
       )
     this.nodes = upTo(nodes)
+    // The cluster has one controller, and its links can be cut (`hasRelays`).
     this.#shape = { release: kafka, mode: "kraft", brokers: nodes, quorum: 1, hasRelays: true }
     const situation = this.#settle(this.#variant({}).atRest, {})
     const create = { is: "create", assignment: [this.nodes], minInsyncReplicas, uncleanElection: false } as const
@@ -83,6 +86,7 @@ export class PartitionModel {
   }
 
   apply(from: SettledPartition, event: ResolvedEvent, value: number, choice: ProtocolChoice = {}): SettledPartition {
+    // `heal` names no node, and is about the one that is cut off.
     const [id = from.cut?.id ?? 0] = listEventNodes(event)
     switch (event.op) {
       case "write":
@@ -113,6 +117,7 @@ export class PartitionModel {
     request: TopicRequest,
     choice: ProtocolChoice = {},
   ): SettledPartition {
+    // The last argument is what a recording of real Kafka shows of the topic. There is no recording here.
     const sent = sendRequest(this.#variant(choice), situation, request, { before: undefined, after: undefined })
     const settled = this.#settle({ ...situation, state: sent.state }, choice)
     return this.#describe(settled, cut, sent.responseAt(settled.state))
@@ -145,6 +150,8 @@ export class PartitionModel {
   }
 
   #settle(from: DriverState, choice: ProtocolChoice): DriverState {
+    // `trail` is the list of earlier steps, which is not needed here. `winner` matters only for ZooKeeper's controller
+    // election.
     return settleWithSchedule(this.#variant(choice), { ...from, trail: null }, { winner: undefined })
   }
 
@@ -158,6 +165,7 @@ export class PartitionModel {
   #variant({ favourite, rule }: ProtocolChoice): TopicModel {
     return cached(this.#variants, `${favourite} ${rule}`, () => {
       const set = rule === undefined ? [] : [rule]
+      // The 1 is the number of partitions.
       if (favourite === undefined) return getTopicModel(this.#shape, 1, { set })
       const replaced: Rules = {
         electLeader: (input, original) => original({ ...input, replicas: putFirst(input.replicas, favourite) }),

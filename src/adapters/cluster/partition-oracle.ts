@@ -80,7 +80,10 @@ export class PartitionOracle implements SubjectOracle {
     return this.#compare(undefined, undefined)
   }
 
-  /** Leaves out the events whose outcome a race between timers would decide, and settings that Kafka would silently limit. */
+  /**
+   * Leaves out the events whose outcome a race between timers would decide. It also keeps min ISR within the number of
+   * replicas, because Kafka would silently limit it.
+   */
   allows(event: ResolvedEvent): boolean {
     const { down, cutOff } = this.#faults
     const { view } = this.#current
@@ -138,7 +141,10 @@ export class PartitionOracle implements SubjectOracle {
     return calls.readLeader()
   }
 
-  /** The next outcome of an event that fits all observations up to it. */
+  /**
+   * The next outcome of the event at `index` that fits all observations up to it. When its alternatives are used up, the
+   * event before it moves on to its own next outcome, and this event starts again from there.
+   */
   #findNext(index: number): SettledPartition | undefined {
     const followed = this.#followed[index]
     if (followed === undefined) return undefined

@@ -60,6 +60,8 @@ function* listDirectOutcomes(
   yield usual
   if (usual.view.leader !== from.view.leader)
     for (const favourite of favourites) yield model.apply(from, event, value, { favourite })
+  // Kafka commits the records that wait for a larger ISR only at the next change. It is as safe to do so as soon as min ISR
+  // is lowered.
   if (event.op === "setMinIsr") yield model.apply(from, event, value, { rule: "kafka.lowerMinIsr=atOnce" })
   if (!("node" in event) || seen.result === undefined) return yield* listEarlyShrinks(model, usual)
   // A write that times out need not have been stored, and a leader that has lost its controller may stop serving.
@@ -73,8 +75,9 @@ function* listDirectOutcomes(
 }
 
 /**
- * Kafka removes a follower that is cut off once it lacks a record. It is as safe to remove it before that, and in any order.
- * Two changes give every possible ELR.
+ * Kafka removes a follower that is cut off once it lacks a record. It is as safe to remove it before that, and in any
+ * order. So this removes each subset of those followers (a bit of `mask` for each), and then the rest. Two changes give
+ * every possible ELR.
  */
 function* listEarlyShrinks(model: PartitionModel, from: SettledPartition): Iterable<SettledPartition> {
   const { leader, isr } = from.view
@@ -124,7 +127,8 @@ function compareReplication(
   if (isr && !sameData(isr, view.isr)) return "isr-has-caught-up-replicas"
   if (committed === undefined) return undefined
   const expected = readCommitted(outcome)
-  // A new leader responds with OFFSET_NOT_AVAILABLE until its high watermark is certain.
+  // `view.end` is the leader's response to ListOffsets. A new leader responds with the error OFFSET_NOT_AVAILABLE until its
+  // high watermark is certain, and may show fewer records until then.
   const mayLag = typeof view.end !== "number"
   const agrees = mayLag ? startsWithValues(expected, committed) : sameData(expected, committed)
   return agrees ? undefined : "committed-is-what-the-isr-has"

@@ -66,6 +66,8 @@ export class QuorumOracle implements SubjectOracle {
   perform(event: ResolvedEvent): Promise<AdapterRule | undefined> {
     if (event.op === "catchUp") return this.#awaitCatchUp()
     if (event.op === "linearizableRead") return this.#read(event.node)
+    // A write must succeed at the leader of a settled majority. If the adapter cannot name the leader, some node of that
+    // majority must accept it.
     const mustSucceed =
       this.#isSettled &&
       event.op === "write" &&
@@ -195,6 +197,8 @@ export class QuorumOracle implements SubjectOracle {
   #followLeaders({ writes, claims }: QuorumObservation): AdapterRule | undefined {
     if (claims === undefined) {
       const majority = this.#findMajority()
+      // The adapter names no leaders. So the node that has acknowledged a write stands for the leader, or else a node of the
+      // majority.
       this.leader = writes.find(({ result }) => result === "acknowledged")?.node ?? this.leader
       if (this.#isSettled && !majority.includes(this.leader ?? 0)) this.leader = majority[0] ?? this.leader
       return undefined

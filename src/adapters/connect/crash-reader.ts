@@ -27,7 +27,10 @@ const signalsByGoRun: Readonly<Record<string, string>> = {
 
 /** Go also ends a program with a fatal error, such as a stack overflow, and with a signal in C code. */
 const goPanic = /^(?:panic: |fatal error: |(?=SIG(?:ILL|TRAP|ABRT|BUS|FPE|SEGV): ))(.*?)(?: \[recovered.*\])?$/
-/** These are about the adapter's own waiting, or about the machine. */
+/**
+ * A fatal error of Go that is no failure of a node: a deadlock is about the adapter's own waiting, and a lack of memory
+ * about the machine.
+ */
 const goErrorOfAdapter = /deadlock|out of memory/
 /** Many assertions may panic in one helper function, so its caller tells them apart. */
 const goFramesMax = 2
@@ -77,7 +80,10 @@ export class CrashReader {
       : new SilentNodeFailure(problem)
   }
 
-  /** A program may also catch a panic, and end later for another reason. `go run` writes the exit code of its program, and exits with 1. */
+  /**
+   * A program may also catch a panic, and end later for another reason. After a panic, Rust exits with 101 and Go with
+   * 2, unless they abort. `go run` writes the exit code of its program, and itself exits with 1.
+   */
   #hasEndedByPanic(status: string): boolean {
     if (this.#panic?.language === "rust") return status === "exit code 101" || status === "SIGABRT"
     return status === "exit code 2" || status === "SIGABRT" || this.#lastLine === "exit status 2"

@@ -26,13 +26,16 @@ export class MessageText {
 export type KeepMessage = (text: string, label: unknown) => MessageText
 
 /**
- * A line that matches none of these can be used as `JSON.parse` has read it. They find a message that is no small whole
- * number, an escaped letter that may hide the key "message", and a number that may be rounded. One pattern for all is
- * slower.
+ * A line that matches none of these patterns can be used as `JSON.parse` has read it. In order, they find a message that
+ * is no small whole number, an escaped letter that may hide the key "message", and a number that may be rounded because
+ * of its length or its exponent. One pattern for all is slower.
  */
 const needsCare = [/"message"\s*:(?!\s*(?:0|[1-9]\d{0,14})\s*[,}])/, /\\u00[67]/, /[\d.]{16}/, /\d[eE]/]
 
-/** A message is in the response, its result, a step's output, the list `sent`, and one of its entries. */
+/**
+ * How many brackets enclose a message: those of the response, its result, a step's output, the list `sent`, and an entry
+ * of that list.
+ */
 const messageDepth = 5
 
 const number = /-?\d[\d.eE+-]*/y
@@ -66,6 +69,7 @@ function skipValue(line: string, start: number): number {
   return at
 }
 
+/** Throws if the number of the field `key` would be rounded. A double keeps any number of up to 15 significant digits. */
 function checkNumber(text: string, key: string): void {
   const value = Number(text)
   const digits = text.replace(/e.*|\D/gi, "").replace(/^0+|0+$/g, "")

@@ -27,13 +27,17 @@ export function connectNodes(adapter: NodeAdapter): AdapterConnection {
     send(op, given) {
       if (op === "steps") return cluster?.takeSteps(given.steps as readonly NodeStep[])
       if (op === "stop") return cluster?.stop()
+      // The only other operation is `start`.
       cluster = new NodeCluster(adapter, given as unknown as QuorumSetup, unusedStatusKeys)
       return undefined
     },
   }
 }
 
-/** A wrong name or type is as likely in the adapter as in the library, so it is no evidence against a node. */
+/**
+ * The errors that stay errors of the adapter. A wrong name or type is as likely in the adapter as in the library, so it
+ * is no evidence against a node.
+ */
 const mistakeNames = ["TypeError", "ReferenceError", "SyntaxError"]
 
 /** What a node has queued: the work by the name of its queue, and the items that no step has reported yet. */
@@ -59,6 +63,7 @@ class NodeCluster {
     this.#setup = setup
   }
 
+  /** Whether a node has the method. By default, node 1 stands for all nodes. */
   has(op: string, node = this.#nodes.get(1)): boolean {
     return typeof node?.[op as keyof SteppedNode] === "function"
   }

@@ -12,7 +12,8 @@ export function connectInProcess(adapter: ImplementationAdapter | NodeAdapter): 
       "USAGE",
       'expected an adapter with the subject "partition" or "quorum" and a function start, or with "nodes" and a function startNode',
     )
-  // The instance of a class has fields of its own, which may have any name.
+  // Only an object literal is searched for misplaced options, because the instance of a class has fields of its own, with
+  // any names.
   const keys = adapter.constructor?.name === "Object" ? Object.keys(adapter) : []
   const misplaced = keys.filter((key) => optionNames.includes(key))
   if (misplaced.length > 0)
@@ -30,6 +31,8 @@ function connectCluster(adapter: ImplementationAdapter): AdapterConnection {
     isProgram: false,
     has: (op) => typeof running?.[op] === "function",
     async send(op, fields) {
+      // The fields are in the order of the method's parameters. They are copied, so that the adapter cannot change the run's
+      // own lists.
       if (op !== "start") return running?.[op]?.(...Object.values(structuredClone(fields)))
       running = (await adapter.start(fields as unknown as PartitionSetup)) as unknown as typeof running
       return undefined

@@ -11,13 +11,18 @@ import { type KeepMessage, MessageText } from "./exact-json.ts"
 
 /** In characters. */
 export interface MessageLimits {
+  /** One message. */
   readonly message: number
   /** The messages of one request, unless it has only one. */
   readonly request: number
+  /** All messages of one run. */
   readonly run: number
-  /** Above it, only the oldest run goes on. */
+  /** The messages of all runs together. Above this limit, only the oldest run goes on, and the others wait. */
   readonly concurrent: number
-  /** Responses that were under way before the first large one can exceed `concurrent`. */
+  /**
+   * The hard limit for all runs together. It is higher than `concurrent`, because responses that were under way before
+   * the first large one can exceed that.
+   */
   readonly total: number
 }
 
@@ -93,6 +98,7 @@ export class MessageMemory {
     }
 
     return {
+      // Until some message has been kept as text, all messages are small numbers, so a batch needs neither parts nor a turn.
       take: (steps, send) => (this.#longestMessage === 0 ? send(steps, keep) : takeInParts(steps, send)),
       release: () => {
         // A finished run stays in memory until it is counted, and its timeline needs only the labels.
@@ -136,7 +142,10 @@ export class MessageMemory {
     }
   }
 
-  /** It runs only after the run that has just got a response has made its next request, so that run keeps its turn. */
+  /**
+   * Lets waiting requests go, those of the oldest run first. It is called through `setImmediate`, so the run that has
+   * just got a response has already made its next request, and keeps its turn.
+   */
   readonly #resumeOldest = (): void => {
     this.#waiting.sort((a, b) => a.runNumber - b.runNumber)
     while (this.#waiting.length > 0 && (this.#requestsUnderWay === 0 || this.#hasRoom())) {

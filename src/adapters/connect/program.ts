@@ -1,7 +1,8 @@
 // The requests to one adapter program, and their timeout.
 //
-// Invariants: the program responds in order, so only the oldest request is on the clock, from the response before it. A program may also
-// hold its responses back until it has no more input. So it gets only as many requests at once as it handles well within the timeout.
+// Invariants: the program responds in order. So the timeout applies only to the oldest pending request, and counts from the previous
+// response. A program may also hold its responses back until it has read all its input. So it gets only as many requests at once
+// (`#pendingMax`) as it handles well within the timeout.
 
 import { setTimeout as sleep } from "node:timers/promises"
 import * as z from "zod"
@@ -54,7 +55,10 @@ export class AdapterProgram {
   readonly #ended: Promise<void>
   readonly #crashReader = new CrashReader()
   #lastId = 0
-  /** An empty error is still an error, unless the program writes one in every response, as a struct of Go does. */
+  /**
+   * Tells what an empty `error` or `failure` means. It counts as set, unless the first response had it too, because a
+   * struct of Go writes empty fields in every response.
+   */
   #firstResponse: z.output<typeof responseSchema> | undefined
   /** Oldest first. There are several only if they are for different clusters. */
   readonly #pending: ProgramRequest[] = []
@@ -74,6 +78,7 @@ export class AdapterProgram {
   /** `seconds` is the timeout of a request. */
   constructor(command: readonly string[], onLog: (line: string) => void, seconds = Number.POSITIVE_INFINITY) {
     this.#seconds = seconds
+    // The program may print secrets from its command line or its environment, so they are masked in its stderr.
     const mask = createForeignMask(findSecretsInWords(command).flat())
     this.#group = startGroup(command, {
       env: process.env,
@@ -119,7 +124,10 @@ export class AdapterProgram {
     process.nextTick(this.#flush)
   }
 
-  /** It first lets the responses in that have arrived while this process was busy. */
+  /**
+   * Fails the oldest request if its timeout is over. `setImmediate` first lets in the responses that have arrived while
+   * this process was busy.
+   */
   readonly #watchClock = (): void => {
     setImmediate(() => {
       this.#timer = undefined
@@ -132,8 +140,9 @@ export class AdapterProgram {
   }
 
   /**
-   * Waking another process costs more than several steps. So requests wait until they are at least half of the pending ones.
-   * Each process then works on one half while the other has the rest.
+   * Writes the unwritten requests, but only once they are at least half of the pending ones, because waking another
+   * process costs more than several steps. The program then works on one half of the clusters while Quorate prepares the
+   * other half.
    */
   readonly #flush = (): void => {
     this.#isFlushDue = false
@@ -178,6 +187,7 @@ export class AdapterProgram {
     }
     const response = parseResponse(line)
     const [pending] = this.#pending
+    // Ids are consecutive, so this is the id of the oldest pending request.
     const id = this.#lastId - Math.max(0, this.#pending.length - 1)
     if (pending === undefined || response?.id !== id) {
       const expected = `expected one line such as {"id":${id},"result":…} on stdout, and logs on stderr`
@@ -188,6 +198,7 @@ export class AdapterProgram {
     this.#passTurn(pending)
     const { result = null, error, failure } = response
     this.#firstResponse ??= response
+    // `error` reports an error of the adapter, and `failure` the failure of a node.
     const isSet = (field: "error" | "failure"): boolean =>
       response[field] === "" ? this.#firstResponse?.[field] !== "" : typeof response[field] === "string"
     if (isSet("error")) pending.reject(new Error(error ?? ""))

@@ -34,10 +34,14 @@ export class Membership {
     if (step.op === "addLearner") this.#requestedLearners.add(step.target ?? 0)
   }
 
-  /** A leader had this status when it got a write, and has acknowledged that write in the same epoch. All before it is committed. */
+  /**
+   * Takes the status that a leader had when it got a write, which it has since acknowledged in the same epoch. Every
+   * entry before that write is then committed, so the members in the status have joined.
+   */
   seeCommit({ voters = [], learners = [] }: NodeStatus): void {
     for (const id of voters) this.#joined.add(id)
-    // A library may also list a node that only catches up for `addVoter`, and forget it with its leader.
+    // Only a requested learner counts. A library may also list a node as a learner while it catches up for `addVoter`, and
+    // forget that node when the leader changes.
     for (const id of learners) if (this.#requestedLearners.has(id)) this.#joined.add(id)
   }
 

@@ -64,6 +64,7 @@ export class QuorumHistory {
       this.#violate("commits-only-grow", `Node ${node} goes back from ${formatValues(before)} to ${formatValues(log)}.`)
   }
 
+  /** What has finished so far. A write takes the same note when it begins. */
   beginRead(): RequestStart {
     return { acknowledgedCount: this.acknowledged.length, longestRead: this.#longestRead }
   }

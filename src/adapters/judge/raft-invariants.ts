@@ -51,7 +51,7 @@ export interface RaftNode {
   status: NodeStatus
   raft: RaftState
   isIdle: boolean
-  /** The newest that it has ever had. A leader of that epoch may have replaced some of its entries. */
+  /** The newest epoch that the node has ever had. A leader of that epoch may have replaced some of its entries. */
   highestEpoch: number
   /** The last entry of its log that was compared with the committed ones. */
   comparedIndex: number
@@ -91,7 +91,7 @@ export class RaftInvariants {
   /** By index and term: the term of the entry before it, in the first log that had both. */
   readonly #predecessors: (Map<number, Predecessor> | undefined)[] = []
   readonly #leaderOfEpoch = new Map<number, number>()
-  /** By node: what it had promised when its status ceased to have a Raft state. */
+  /** By node: its `promise` when its status ceased to have a Raft state. It applies again once a status has one. */
   readonly #unseenPromises = new Map<number, Vote | undefined>()
   /** By node: its last promise before it lost its state. It may forget that vote, but not give another one. */
   readonly #lostPromises = new Map<number, Vote | undefined>()
@@ -129,6 +129,7 @@ export class RaftInvariants {
     const node: RaftNode = known ?? { id, status, raft, isIdle, highestEpoch: epoch, comparedIndex: 0, promise }
     const hasWon = status.role === "leader" && node.status.role !== "leader"
     const previousEpoch = node.status.epoch
+    // Up to this index, the step has left the log unchanged. So only later entries need to be checked again.
     const keptIndex = known === undefined ? 0 : findLastKeptIndex(known.raft, raft)
     if (known !== undefined && !isBoot) this.#checkAppendOnly(known, status, raft, keptIndex)
     node.status = status
@@ -182,7 +183,7 @@ export class RaftInvariants {
     }
     const vote = raft.votedFor ?? undefined
     if (promise.candidate === undefined || vote === promise.candidate) return
-    // A vote for the winner of an epoch can help no other node.
+    // A node may change its vote to the leader of the epoch, because that cannot make a second node win.
     const leader = this.#leaderOfEpoch.get(status.epoch)
     if (leader !== undefined && (vote === leader || (vote === undefined && this.#leaderReplacesVote))) return
     const now = vote === undefined ? "has forgotten that" : `now votes for ${vote}`
@@ -323,10 +324,14 @@ export class RaftInvariants {
   }
 }
 
-/** While a node waits to store a snapshot that has replaced its log, its status no longer shows which older entries its disk has. */
+/**
+ * An entry below the snapshot counts as stored. While a node waits to store a snapshot that has replaced its log, its
+ * status no longer shows which older entries its disk has.
+ */
 const mayBeStored = (raft: RaftState, index: number): boolean =>
   index <= storedIndexOf(raft) || index < (raft.snapshotIndex ?? 0)
 
+/** Notes that the node must keep its epoch. A vote that it has promised in that epoch stays. */
 function promiseEpoch(node: RaftNode): void {
   const { epoch } = node.status
   if (node.promise?.epoch !== epoch) node.promise = { epoch, candidate: undefined }

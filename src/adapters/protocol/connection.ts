@@ -20,7 +20,7 @@ export interface AdapterConnection {
   readonly send: SendOperation
   /** A program keeps the time of its requests itself, because they may wait in a queue. */
   readonly isProgram: boolean
-  /** Set if other runs go on in the same program at the same time. */
+  /** Set if the program hosts several clusters (`manyClusters`), so that other runs go on in it at the same time. */
   readonly sharesProgram?: boolean
   /** Set for each cluster of such a program but the first. It cannot start the program again. */
   readonly isSibling?: boolean
@@ -28,7 +28,7 @@ export interface AdapterConnection {
   readonly unusedStatusKeys?: ReadonlySet<string>
   /** Whether the program has ended since the check began. */
   hasEnded?(): boolean
-  /** Valid once a cluster has started. */
+  /** Whether the adapter offers an operation. The answer is valid only once a cluster has started. */
   has(op: string): boolean
   /** The end of a program's stderr, to follow the message of an error. */
   readLog?(): Promise<string>
@@ -110,6 +110,7 @@ export async function callAdapter(
   } catch (cause) {
     if (cause instanceof AdapterError) throw cause
     const problem = describeThrown(cause)
+    // `describe` and `start` come before the run, so a failure in them is an error of the adapter.
     if (isNodeFailure(cause) && op !== "describe" && op !== "start") {
       const detail = `A node fails in ${describe()}: ${problem}`
       throw new RuleViolation("no-node-fails", detail, cause instanceof SilentNodeFailure ? detail : problem)

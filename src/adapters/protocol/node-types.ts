@@ -172,16 +172,20 @@ export interface NodeEvent {
   readonly only?: readonly string[] | undefined
   /** The new leader, the node to add or remove, or the other node of a custom step. */
   readonly target?: number | undefined
-  /** For `changeVoters`. */
+  /** For `changeVoters`: the voters to add and to remove. */
   readonly add?: readonly number[] | undefined
   readonly remove?: readonly number[] | undefined
-  /** For `customStep`. */
+  /** For `customStep`: its name in the setting `customSteps`. */
   readonly name?: string | undefined
   /** For `hold` and `release`. */
   readonly queue?: string | undefined
   /** For `deliver`: the old messages that arrive. */
   readonly messages?: readonly MessageName[] | undefined
-  /** The ticks of `wait`, the writes of `write`, the items that `release` lets through a queue that stays held, the election timeouts for which the leader of a recovery must stay, or else the rounds of messages, with a heartbeat between them. Default: 1, all for `release`, and none for a recovery. */
+  /**
+   * For `wait`, the ticks. For `write`, the writes. For `release`, the items that pass before the queue is held again.
+   * For `recover`, the election timeouts for which the leader must stay. For other events, the rounds of messages, with
+   * a heartbeat between them. Default: 1, all for `release`, and none for `recover`.
+   */
   readonly count?: number | undefined
   /** For a crash: the messages of the node's last step have not left it yet. */
   readonly beforeSending?: boolean | undefined

@@ -1,4 +1,4 @@
-/** The rules that can explain a difference. */
+/** Every rule that a run can violate, with the explanation that a report prints. */
 export const adapterRules = {
   "writes-need-min-isr": "The leader rejects a write with acks=all while the ISR is smaller than min.insync.replicas.",
   "only-the-leader-accepts-writes": "A broker that does not consider itself the leader rejects a write.",
@@ -84,7 +84,7 @@ export const skippableRules = [
 /** Ends a run that has violated a rule. Its message has the facts, if the timeline does not show them. */
 export class RuleViolation extends Error {
   readonly rule: AdapterRule
-  /** The part of the message that is typical of the cause. */
+  /** The part of the message that is typical of the cause. The symptom is made from it. */
   readonly problem: string
 
   constructor(rule: AdapterRule, detail = "", problem = detail) {

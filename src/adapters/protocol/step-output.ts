@@ -97,7 +97,7 @@ function isRaftState(state: unknown): boolean {
   )
 }
 
-/** The rare fields are left to their schemas. */
+/** `isStepOutput` has already checked the three required fields. The rare fields are left to their schemas. */
 function isValidField(key: string, value: unknown): boolean {
   switch (key) {
     case "role":

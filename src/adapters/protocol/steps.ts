@@ -23,7 +23,10 @@ export type MemberOperation = (typeof memberOperations)[number]
 
 export const isMemberOperation = (op: string): op is MemberOperation => memberOperations.some((one) => one === op)
 
-/** The steps that an adapter has because of its settings. A custom step goes by its name. */
+/**
+ * The steps that an adapter has because of its settings. `dequeue` runs the next item of a local queue. A custom step
+ * goes by its name.
+ */
 export const listDeclaredOperations = ({ queues = [], customSteps = {} }: Partial<NodeSettings> = {}): string[] => [
   ...(queues.length > 0 ? ["dequeue"] : []),
   ...Object.keys(customSteps),
@@ -125,7 +128,7 @@ export function describeStep(step: NodeStep, label = "a message"): string {
 
 const listedStepsMax = 6
 
-/** `labels` has what each step receives. */
+/** Names a batch. `labels` has the label of the message that each step receives. */
 export function describeSteps(steps: readonly NodeStep[], labels: readonly string[]): string {
   const names = steps.map((step, at) => describeStep(step, labels[at]))
   return names.length === 1

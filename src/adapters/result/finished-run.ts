@@ -26,7 +26,10 @@ export interface AdapterRunLimits {
   readonly shouldStop: () => boolean
   /** Only for the subject `nodes`. */
   readonly skipRules?: readonly string[]
-  /** For how many election timeouts a recovery waits, if not for the usual time. Such a stall is only a suspicion. */
+  /**
+   * For how many election timeouts a recovery waits, if not for the usual time. Shrinking sets a shorter one, and must
+   * then confirm a stall.
+   */
   readonly patience?: number
   /** Set if the run will not be compared with a repetition. It then needs less memory, and has no `listSteps`. */
   readonly forgetsSteps?: boolean
@@ -57,7 +60,7 @@ export interface DescribedStep {
 
 /** What the check, the shrinker and the report need of a run, whichever kind of adapter made it. */
 export interface FinishedAdapterRun {
-  /** Without the events that were skipped, and those after a failure. The others are the given objects. */
+  /** Without the events that were skipped, and those after a failure. The remaining events are the very objects that were planned. */
   readonly run: AdapterRun
   readonly failure: RuleViolation | AdapterError | undefined
   readonly counts: RunCounts
@@ -66,14 +69,17 @@ export interface FinishedAdapterRun {
   readonly listSteps?: (() => Iterable<DescribedStep>) | undefined
   /** Set if it has failed in a request with several steps, so that it does not know the step. */
   readonly endsInBatch?: boolean
-  /** The same events in each form that may survive the removal of others. */
+  /**
+   * The same events in each way of writing them: with node numbers and, for a whole cluster, also with "leader" for the
+   * node that led. When the shrinker removes events, the failure may remain in only one of them.
+   */
   listSpellings(): readonly AdapterEvents[]
-  /** Similar runs that are easier to read. Repeating such changes comes to an end. */
+  /** Similar runs that are easier to read. Each is strictly simpler, so the shrinker cannot go round in circles. */
   listSimplerRuns(): Iterable<AdapterRun>
   buildTimeline(): readonly AdapterRow[]
   /** Only after a stall: the same run with other endings, in which a lost write would show. */
   readonly listLossProbes?: (() => Iterable<AdapterRun>) | undefined
-  /** Of a replay: the events that it has done without, because the nodes behave differently than when the run was saved. */
+  /** Of a replay: the ids of the events that it has done without, because the nodes behave differently than when the run was saved. */
   readonly excusedEvents?: readonly number[]
   /** After the failure of a node in a random run: the same run, but it goes on past that event. */
   readonly detour?: RandomNodeRun | undefined
@@ -89,6 +95,7 @@ export function toFinding(
   return {
     property: rule,
     says: message || adapterRules[rule],
+    // This cause says that no weak setting or known bug explains the violation, so it fails the check.
     cause: { kind: "within-guarantee" },
     ...(file !== undefined && { accept: `--known ${file}`, file }),
     rule,

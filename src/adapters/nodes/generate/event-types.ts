@@ -3,7 +3,7 @@ import type { NodeRole, Reach } from "./roles.ts"
 
 interface EventType {
   readonly weight: number
-  /** Every run has it. */
+  /** Each run leaves out some types of events at random, but never an essential one. */
   readonly isEssential?: true
   readonly roles: readonly NodeRole[]
   readonly reaches: readonly Reach[]
@@ -13,7 +13,7 @@ const anyReach = ["none", "one", "majority", "outsiders", "all"] as const
 const atLeader = { roles: ["leader"], reaches: anyReach } as const
 const crashing = { roles: ["active", "active", "leader", "any"], reaches: ["none"] } as const
 
-/** How often each event is drawn, at which nodes, and how far its messages travel. */
+/** How often each event is drawn, at which nodes, and how far its messages travel. An entry that a list repeats is likelier. */
 export const eventTypes: Readonly<Record<NodeEvent["op"], EventType>> = {
   elect: {
     weight: 10,

@@ -12,6 +12,7 @@ export type EventKind = Pick<EventDraw, "op" | "name">
 /** So many events after one of the focus prefer its nodes. */
 const involvedEventCount = 4
 
+/** The choices for the number of steps in a run's focus. */
 const stepCounts = [0, 0, 0, 0, 1, 2] as const
 
 export class Focus {
@@ -30,7 +31,7 @@ export class Focus {
     return this.#kinds.some((kind) => kind.op === op && kind.name === name)
   }
 
-  /** A node that shows a feature which is new in this run is involved too. */
+  /** Updates the involved nodes after an event. A node whose status shows a feature that is new in this run is involved too. */
   follow({ event, statuses }: EventRecord): void {
     const { node = 0, target, add = [], remove = [] } = event ?? {}
     const ofEvent = event && this.includes(event) ? [node, ...(target ? [target] : []), ...add, ...remove] : []

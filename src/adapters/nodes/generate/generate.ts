@@ -38,7 +38,7 @@ const styles = {
   snapshotEvery: [0, 1, 2],
   /** Whether its last random event is the recovery of a bare majority. That is always so after a voter change. */
   lastMajority: [true, false, false],
-  /** Whether it is one in which links stay cut instead, if the adapter has a claim. */
+  /** Whether its last random event is instead a recovery in which links stay cut. That needs an adapter with a claim. */
   lastCut: [true, false, false, false, false],
   /** Whether its random events end with a long outage, which takes as many steps as several runs. */
   outage: [true, ...new Array<boolean>(79).fill(false)],
@@ -56,7 +56,7 @@ const featureSteps: readonly { readonly ops: readonly NodeEvent["op"][]; readonl
 /** The weight of a step in a run's focus. */
 const focusWeight = 12
 
-/** After one event in so many, its node goes down, unless another is. */
+/** After one event in so many, the node of that event goes down, unless another node is down already. */
 const downOdds = 4
 
 /** The caller skips the events that are impossible at their moment. The last event is a recovery of all nodes. */
@@ -88,10 +88,12 @@ export function* generateEvents(simulation: Simulation, runSeed: number, count: 
   let snapshotAt = 0
   let id = 0
 
+  // The last of the `count` events is left to `generateLastFaults`.
   for (let at = 0; at < Math.max(1, count - 1); at += 1) {
     // A node that is down is only left out of the events, which its peers cannot tell from a crash.
     const context = at < down.until ? { ...allUp, down: down.node } : allUp
     const [followUp, ...later] = followUps
+    // A follow-up takes the fields that it lacks, such as the seed, from a random draw, but not the name of a custom step.
     const draw = followUp
       ? { ...drawAt(at, 0), name: undefined, ...followUp }
       : findNewDraw(context, candidateCount, (one) => drawAt(at, one))
@@ -119,6 +121,7 @@ export function* generateEvents(simulation: Simulation, runSeed: number, count: 
       isFollowUp: followUp !== undefined,
       isInScript: later.length > 0,
     }
+    // A script's `rate` says how many of four chances it takes.
     const chosen = rated.find(({ script, rate }) => script.follows(last) && pick([0, 1, 2, 3]) < rate)
     // An event that names its node examines a suspicion, and no script interrupts that.
     const isExamining = later[0]?.node !== undefined
@@ -126,7 +129,8 @@ export function* generateEvents(simulation: Simulation, runSeed: number, count: 
     followUps = examination ?? chosen?.script.events(simulation, last, pick) ?? later
     if (context === allUp && draw.seed % downOdds === 0) down = { node: event.node, until: at + 1 + downtime }
     if (event.op === "hold") releases.set(at + holdTime, event)
-    // The recovery that examines a backlog must be the very next event.
+    // The recovery that examines a backlog must be the very next event. So no snapshot comes between them, unless a release
+    // is due anyway.
     if (record?.hasBacklog && !releases.has(at)) continue
     const ending = releases.get(at)
     if (ending !== undefined) {
@@ -161,7 +165,7 @@ function* generateLastFaults(
     const count = outageTimeouts * electionTicks
     const outage = next({ op: "wait", role: "leader", reach: "majority", isCalm: true, count })
     yield outage
-    // The others are down, or only cut off.
+    // The nodes outside that majority are either down, or only cut off, in which case their clocks run for as long.
     const [node, ...peers] = simulation.nodes
       .map((one) => one.id)
       .filter((one) => one !== outage.node && !outage.peers.includes(one))
@@ -210,7 +214,10 @@ function findNewDraw(context: DrawContext, count: number, drawOf: (candidate: nu
   return drawOf(0)
 }
 
-/** Gives each candidate for each event a type, by this run's weights. */
+/**
+ * Returns a function that makes the draw for one candidate of the event number `at`. It picks from a list in which each
+ * type occurs ten times for each unit of its weight in this run, because a weight can be a fraction.
+ */
 function newDrawer(
   kinds: readonly EventKind[],
   focus: Focus,

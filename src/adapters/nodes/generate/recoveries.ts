@@ -11,7 +11,10 @@ export const asksForVoters = ({ asked }: EventRecord): boolean =>
 
 export const hasAskedForVoters = ({ records }: Simulation): boolean => records.some(asksForVoters)
 
-/** Any bare majority that the requested voter changes leave. It is without the node `down`, if one is. */
+/**
+ * Any bare majority that the requested voter changes leave. It is without the node `down`, unless every such majority
+ * needs that node.
+ */
 export function pickBareMajority(simulation: Simulation, pick: Picker, down: number | undefined): readonly number[] {
   const all = listBareMajorities(simulation)
   const without = all.filter((group) => down === undefined || !group.includes(down))
@@ -59,7 +62,7 @@ export function pickCut(
   const leader = simulation.listLeaders().find(({ id }) => isInside(id))?.id
   const one = pick([leader, undefined]) ?? pick(group)
   const shapes = Object.values(cutShapes)
-  // A leader that only sends is the usual way to block a cluster.
+  // The first shape is twice as likely, because a leader that only sends is the usual way to block a cluster.
   const isCut = pick([...shapes, ...shapes.slice(0, 1)])
   const cut = nodes
     .flatMap((from) => nodes.map((to): Link => [from.id, to.id]))
@@ -67,7 +70,10 @@ export function pickCut(
   return cut.length === 0 ? {} : { cut, count: settings.preVote ? preVoteTimeouts : undefined }
 }
 
-/** One in so many recoveries finishes a request. Those that the run has made may have left something behind, so they are likelier. */
+/**
+ * The odds that a recovery must finish a type of request. They are higher if the run has made such a request, which may
+ * have left something behind.
+ */
 const finishOdds = { used: [true, false], unused: [true, ...new Array<boolean>(11).fill(false)] } as const
 
 /** The requests that a recovery must finish. Only a recovery of all nodes may change the members. */

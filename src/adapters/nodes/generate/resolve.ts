@@ -74,6 +74,7 @@ const heldQueuesMax = 2
 export function locateDraw(context: DrawContext, draw: EventDraw): Pick<NodeEvent, "op" | "node" | "name" | "queue"> {
   const { simulation, focus, down } = context
   const { nodes, queues, settings } = simulation
+  // `resolveDraw` picks with `draw.seed`, so another seed keeps the picks here independent of those.
   const pick = newPicker(draw.seed + 1)
   if (draw.node !== undefined) {
     const queue = draw.op === "hold" ? pick(settings.queues ?? []) : draw.queue
@@ -116,7 +117,8 @@ export function resolveDraw(context: DrawContext, draw: EventDraw, id: number): 
   const pick = newPicker(seed)
   const located = locateDraw(context, draw)
   const { op, node } = located
-  // Half of a run's events of one type have the same reach, so some runs replicate little for a long time.
+  // The reach comes either from the picker of this draw, or from one that is the same for all events of this type in the
+  // run. So half of those events have the same reach, and some runs replicate little for a long time.
   const reach = draw.reach ?? pick([pick, newPicker(mixHash(runSeed, hashName(op)))])(eventTypes[op].reaches)
   const targets = drawTargets(context, located, pick)
   const peers =
@@ -128,7 +130,8 @@ export function resolveDraw(context: DrawContext, draw: EventDraw, id: number): 
   const isCrash = op === "crash" || op === "powerLoss"
   const hasTiming = !isCrash && op !== "snapshot" && op !== "disconnect" && op !== "hold"
   const messages = op === "deliver" ? chooseOldMessages(context, draw, node, pick) : undefined
-  // Exact peers come from a suspicion, and a calm wait lets a voter change settle. Both need all their messages.
+  // Two kinds of draws need all their messages: those with exact `peers`, which come from a script or a suspicion, and a
+  // calm wait, which lets a voter change settle.
   const mayBeSlow = hasTiming && draw.peers === undefined && !(draw.isCalm && op === "wait")
   // A slow event delivers only the common message types. Until the first commit, those are not known.
   const isSlow = delaysRareTypes && mayBeSlow && simulation.history.committed.length > 0
@@ -137,7 +140,7 @@ export function resolveDraw(context: DrawContext, draw: EventDraw, id: number): 
     reach === "one" && draw.peers === undefined
       ? pick(focus.involved.filter((one) => one !== node && one !== down))
       : undefined
-  // A new node hears of its addition as far as the others do.
+  // The peers were chosen before the new nodes start. So an event that reaches all nodes gets the new ones as further peers.
   const added = reach === "all" ? (targets.add ?? (op === "addLearner" ? [targets.target ?? node] : [])) : []
   return {
     id,

@@ -64,6 +64,7 @@ export function findNode(
     case "candidate":
       return pick(simulation.nodes.filter(({ status }) => status.role === "candidate"))?.id
     case "outsider":
+      // The first or the last member of the bare majority that lags most.
       return listOutsidersFirst(simulation)[pick([0, Math.floor(simulation.nodes.length / 2)])]
     case "peer":
       return pick(simulation.records.at(-1)?.event?.peers ?? [])
@@ -144,7 +145,7 @@ export function pickOldMessages(simulation: Simulation, node: number, pick: Pick
   return pick([pickExchange, pickSingleMessages, pickSingleMessages])(simulation, node, pick)
 }
 
-/** The messages of rare types that a node has yet to get, and is not too far ahead for. They are in order. */
+/** The messages of rare types that are still under way to a node, in order. Those from an older epoch than the node's are left out. */
 export function listSlowMessages(simulation: Simulation, node: number): readonly SentMessage[] {
   const { network } = simulation
   const common = network.listCommonTypes()
@@ -173,8 +174,9 @@ export function pickExchange(
 }
 
 /**
- * Either the last message of each sender, type and epoch, or a few random ones. Each type is as likely, or heartbeats would crowd out the
- * rest. A correct node ignores most of them, so a burst tries more than single events would.
+ * Either the last message of each sender, type and epoch, or a few random ones. Each type is equally likely, because
+ * heartbeats would otherwise crowd out the rest. A correct node ignores most old messages, so one event delivers several
+ * of them.
  */
 function pickSingleMessages({ network }: Simulation, node: number, pick: Picker): readonly SentMessage[] {
   const all = network.listArrivable(node)
@@ -186,6 +188,7 @@ function pickSingleMessages({ network }: Simulation, node: number, pick: Picker)
     return [...alike.values()].slice(-burstMax).flatMap((some) => some.slice(-1))
   }
   const types = pick([byType, [pick(byType)]])
+  // Each message is one of the last 2, 6 or 40 of its type, so recent ones are likelier.
   return Array.from({ length: pick([1, 2, 4, 8]) }, () => pick(pick(types).slice(-pick([2, 6, 40]))))
 }
 

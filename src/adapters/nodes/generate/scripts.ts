@@ -27,7 +27,7 @@ export interface EventDraw {
   readonly count?: number
   /** For `recover`: whether some links stay cut. By default, sometimes. */
   readonly cutsLinks?: boolean
-  /** For `deliver`: the exchange of the last event that was like the one before this. */
+  /** For `deliver`: it brings the messages that the node was sent in the latest earlier event of the same type as the last one. */
   readonly repeats?: true
 }
 
@@ -48,7 +48,9 @@ export interface LastEvent {
   readonly hasPileOfSlowMessages: boolean
   /** The last item that a message has left in a held queue, with the older messages of that type that can still arrive. */
   readonly overtaking: Overtaking | undefined
+  /** The node that the event has made a candidate without a timeout, as a leadership transfer does. */
   readonly promptedCandidate: number | undefined
+  /** A follower that has committed more in the event, and is still behind another node. */
   readonly halfCaughtUpNode: number | undefined
   /** Whether it was a follow-up, and whether more of them are waiting. */
   readonly isFollowUp: boolean
@@ -76,9 +78,9 @@ const listOthers = ({ nodes }: Simulation, ...ids: readonly number[]): readonly 
   nodes.map(({ id }) => id).filter((id) => !ids.includes(id))
 
 interface Script {
-  /** Each run picks from these how many of four chances the script takes. */
+  /** Each run picks one of these rates. It says in how many of four cases the script starts when its `follows` holds. */
   readonly rates: readonly number[]
-  /** The event that the run must have. */
+  /** A type of event that the script needs. A run that leaves out this type does without the script. */
   readonly needs?: NodeEvent["op"]
   /** Only a library with `synchronizedClocks` can rely on a lease. */
   readonly needsLeases?: true
@@ -102,7 +104,10 @@ const pickVoterChange = (has: Simulation["has"], pick: Picker): NodeEvent["op"] 
 
 const calmly = (events: FollowUps): FollowUps => events.map((event) => ({ ...event, isCalm: true }))
 
-/** A node that has just confirmed a write must not forget it. */
+/**
+ * Elects another leader after a commit. Before that, a node that has just confirmed the write may crash or get old
+ * messages, which must not make it forget the write.
+ */
 const challengeCommit = ({ has }: Simulation, _last: LastEvent, pick: Picker): FollowUps => [
   ...pick<FollowUps>([
     [],
@@ -262,6 +267,8 @@ export const scripts: Readonly<Record<string, Script>> = {
         draw,
       ]
       const more = { op: "write", role: "leader", reach: "one", count: 4 } as const
+      // In the second variant, a burst of writes to one peer comes first, and also takes the place of the repeated write at
+      // the end.
       return [...pick([comeback, calmly([more, ...comeback.with(-1, more)])]), ...deliverOldMessages(simulation)]
     },
   },

@@ -33,7 +33,11 @@ export class SeenSituations {
     return this.#add(`${op} ${describeNode(this.#simulation, node)}`)
   }
 
-  /** The same for old messages: their types, whether they are late or repeated, and the roles and epochs at both ends. */
+  /**
+   * Whether any of these old messages makes a new situation. All of them then count as seen. A situation has the type of
+   * the message, whether it is late or repeated, the role of its sender, how the two epochs compare, and the state of
+   * the receiver.
+   */
   addDeliveries(node: number, messages: readonly SentMessage[]): boolean {
     const receiver = describeNode(this.#simulation, node)
     const now = this.#simulation.node(node).status.epoch

@@ -60,7 +60,10 @@ function* listBacklogs({ records, nodes }: Simulation): Iterable<Suspicion> {
   yield { key: String(records.length), events: [{ op: "recover", node: 1, peers, reach: "all", cutsLinks: false }] }
 }
 
-/** A leader of an old epoch steps down when its peers refuse its heartbeat, and then campaigns like any other node. */
+/**
+ * Makes a node the leader of a group, and writes to it. The node may still lead in an old epoch. It then steps down when
+ * its peers refuse its heartbeat, and campaigns like any other node.
+ */
 function electAndWrite(node: number, group: readonly number[]): FollowUps {
   const peers = group.filter((id) => id !== node)
   return [
@@ -77,7 +80,8 @@ function* listSecondMajorities(simulation: Simulation, { event }: EventRecord): 
     .filter(({ status }) => status.committed.length < history.committed.length)
     .map(({ id }) => id)
   const leaderVoters = listVotersOf(simulation, event?.node ?? 1)
-  // With the same voters, such a commit only finishes what earlier events have replicated.
+  // If the others are a majority of the leader's own voters, the commit has only finished what earlier events replicated to
+  // them.
   if (isMajority(others, leaderVoters)) return
   for (const id of others)
     if (isMajority(others, listVotersOf(simulation, id)))
@@ -88,7 +92,10 @@ const lastEntryAt = ({ raft }: RaftNode, index: number): EntryId => ({ index, te
 
 const isAtLeastAsNew = (a: EntryId, b: EntryId): boolean => ((a.term ?? 0) - (b.term ?? 0) || a.index - b.index) >= 0
 
-/** A node lacks a committed entry, and a majority of its voters have stored no better log. Some of them may first have to lose the rest. */
+/**
+ * A node lacks a committed entry, and a majority of its voters have stored no better log, so it could win an election. A
+ * voter whose log is better only in memory restarts first, and so loses the entries that it has not stored.
+ */
 function* listIncompleteCandidates(simulation: Simulation): Iterable<Suspicion> {
   const { nodes, lastCommitted } = simulation.raftInvariants
   if (lastCommitted === undefined) return
@@ -119,6 +126,7 @@ function* listForgottenVotes({ raftInvariants: { nodes } }: Simulation): Iterabl
     if (status.epoch > epoch || (status.epoch === epoch && raft.votedFor)) continue
     const group = [...nodes.keys()].filter((one) => one !== candidate)
     const rival = group.find((one) => one !== id && nodes.get(one)?.status.epoch === epoch - 1)
+    // The election needs no write, because a second leader in the epoch is already a violation.
     if (rival !== undefined) yield { key: `${id} ${epoch}`, events: electAndWrite(rival, group).slice(0, 1) }
   }
 }

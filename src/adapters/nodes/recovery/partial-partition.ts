@@ -9,26 +9,33 @@ import { RuleViolation } from "../../protocol/rules.ts"
 import type { ClientRequest, EventRecord, SimulatedNode, Simulation } from "../simulate/simulation.ts"
 import { isSureMinority } from "../simulate/voters.ts"
 
-/** A node may still act on a message that it got before the cut, such as a transfer of the leadership. */
+/**
+ * How often an isolated node may raise its epoch. It may still act on a message from before the cut, such as a
+ * leadership transfer.
+ */
 const newEpochsMax = 1
 
 /** The followers that lack a write which a majority has, so that no pre-vote of theirs may succeed. */
 interface StaleFollowers {
   readonly ids: readonly number[]
   readonly write: number
-  /** The newest of any node. */
+  /** The newest epoch of any node when the write was acknowledged. */
   readonly epoch: number
-  /** The position of the first delivery that is still to be looked at. */
+  /** The position of the first delivery that is still to be looked at. Infinity once a newer epoch has begun, which ends the check. */
   next: number
 }
 
 export class PartialPartition {
   readonly #simulation: Simulation
   readonly #cut: NonNullable<NodeEvent["cut"]>
+  /** The nodes outside the majority that still run. */
   #outsiders: readonly SimulatedNode[]
   /** The outsiders that hear from no majority. */
   readonly #isolated: readonly SimulatedNode[]
-  /** The epochs of those that hear from nobody. A candidate is past its pre-vote, and some libraries never return to that. */
+  /**
+   * The epochs that each outsider which hears from nobody has had. A node that is a candidate at the start is left out,
+   * because it has passed its pre-vote, and some libraries do not repeat the pre-vote for later attempts.
+   */
   readonly #epochs = new Map<SimulatedNode, Set<number>>()
   readonly #checksEpochs: boolean
   #stale: StaleFollowers | undefined
@@ -72,11 +79,14 @@ export class PartialPartition {
     return this.#isolated.find((node) => node.status.role === "leader" && this.listRunning().includes(node.id))
   }
 
-  /** A leader has acknowledged a write of this recovery. Those that do not hear that leader cannot have it. */
+  /**
+   * Takes a write of this recovery that a leader has acknowledged. The followers that do not hear that leader cannot
+   * have the write.
+   */
   seeAcknowledgement({ id, node, status }: ClientRequest, { deliveries }: EventRecord): void {
     if (!this.#checksEpochs || this.#stale?.write === id) return
     const { nodes } = this.#simulation
-    // A later leader may have passed it on.
+    // If there is a newer epoch, its leader may have replicated the write to them.
     if (nodes.some((one) => one.status.epoch > status.epoch)) return
     const stale = this.#outsiders.filter((one) => one.status.role === "follower" && this.isCut(node, one.id))
     this.#stale = { ids: stale.map((one) => one.id), write: id, epoch: status.epoch, next: deliveries.length }

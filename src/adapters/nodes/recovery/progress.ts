@@ -23,11 +23,11 @@ export class Progress implements Goal {
   readonly #electionTicks: number
   /** For how many election timeouts a leader has to stay. */
   readonly #stay: number | undefined
-  /** Those that the last leader counted. */
+  /** The voters in the last status of a leader. */
   #voters: readonly number[] | undefined
   /** A voter that has caught up and has other voters than the leader: both nodes and their voters, and since when. */
   #disagreement: { readonly key: string; readonly sinceTick: number; readonly earlierWrites: number } | undefined
-  /** The leader that has stayed since all else was met. */
+  /** The present leader with its epoch, and the tick since which it has stayed. It is set only while all other rules are met. */
   #reign: { readonly key: string; readonly sinceTick: number } | undefined
   #firstReignAt: number | undefined
 
@@ -83,7 +83,8 @@ export class Progress implements Goal {
       const outcome =
         writes.length === 0 ? "there is no leader" : `none of ${writes.length} writes to a leader is acknowledged`
       const dispute = describeVoterDispute(simulation, group, this.#recovery.findLeader())
-      // A former leader may get some writes before it steps down, so only the end tells one stall from another.
+      // The symptom says only whether a leader is left in the end. The number of writes would not tell one stall from
+      // another, because a former leader may get some writes before it steps down.
       const problem = `${this.#recovery.findLeader() ? "A" : "No"} leader is left.${dispute}`
       return new RuleViolation(rule, `${waited}, ${outcome}.${dispute}`, problem)
     }
@@ -144,6 +145,7 @@ export class Progress implements Goal {
     if (ticks - (this.#reign?.sinceTick ?? ticks) >= this.#stay * this.#electionTicks) return undefined
     const time = `${formatCount(this.#stay, "election timeout")}${event.cut === undefined ? " without a write" : ""}`
     const isFinal = ticks - this.#firstReignAt >= (this.#stay + patience / 2) * this.#electionTicks
+    // The last argument is the text of the symptom. It is empty, so all violations of this rule have the same symptom.
     const violation = (waited: string): RuleViolation | undefined =>
       isFinal ? new RuleViolation(rule, `${waited}, no leader has stayed for ${time}.`, "") : undefined
     return { rule, isFinal, violation }

@@ -11,7 +11,7 @@ import { Progress } from "./progress.ts"
 import { type Goal, hasAcknowledgement, Recovery } from "./recovery.ts"
 import { newRequestGoal } from "./requests.ts"
 
-/** A correct library can lose 30 random elections in a row. */
+/** In election timeouts. It is so long because a correct library can lose 30 random elections in a row. */
 export const fullPatience = 100
 
 /** What a skipped rule asks for may never come, so a recovery does not wait long for it. */
@@ -35,10 +35,14 @@ export async function recover(simulation: Simulation, event: NodeEvent, record: 
     needsProgress = goal !== undefined && op !== "read"
     if (needsProgress) recovery.forgetWrites()
   }
+  // `count` is the number of election timeouts for which a leader must stay.
   if (needsProgress || event.count !== undefined) await reach(recovery, new Progress(recovery, event.count))
 }
 
-/** Each goal gets the whole time. Returns false if it is given up without a violation. */
+/**
+ * Advances the recovery until the goal is met. Each goal gets the whole patience. Returns false if it is given up
+ * without a violation.
+ */
 async function reach(recovery: Recovery, goal: Goal): Promise<boolean> {
   const { simulation, patience } = recovery
   const { electionTicks } = simulation.settings
@@ -57,6 +61,7 @@ async function reach(recovery: Recovery, goal: Goal): Promise<boolean> {
     const fault = recovery.event.cut === undefined ? "a fault" : "a new fault"
     const violation = open.violation(`After ${formatNumber(recovery.ticks - firstTick)} ticks without ${fault}`)
     if (violation === undefined || isSkipped) return false
+    // The timeline describes a stall by the messages that repeat in the second half of the wait.
     const [firstDelivery = 0] = deliveryCounts
     recovery.record.stall = { firstDelivery, middleDelivery: deliveryCounts[deliveryCounts.length >> 1] ?? 0 }
     if (!recovery.hasSlowClock || !(await worksWithEqualClocks(recovery))) throw violation

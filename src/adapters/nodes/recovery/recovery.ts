@@ -30,7 +30,7 @@ export interface Goal {
   findOpenRule(): OpenRule | undefined
   /** Whether a node is stopped meanwhile. Plain Raft allows a removed node to disturb a leader. */
   stops(id: number): boolean
-  /** Whether the client writes, if that differs from its habit. */
+  /** Whether the client writes now. Undefined leaves that to `#needsWrite`. */
   wantsWrites?(): boolean | undefined
   /** Sends the requests that are due. */
   act?(leader: SimulatedNode): Promise<void>
@@ -105,7 +105,10 @@ export class Recovery {
     if (acknowledged) this.partition.seeAcknowledgement(acknowledged, this.record)
   }
 
-  /** Raft needs timely heartbeats, so only an election has a slow clock. */
+  /**
+   * Whether the clock of the node `event.slowClock` is still slow. Raft needs timely heartbeats, so that ends with the
+   * first acknowledged write.
+   */
   get hasSlowClock(): boolean {
     return this.event.slowClock !== undefined && !hasAcknowledgement(this.record)
   }

@@ -86,8 +86,9 @@ const hasValues = ({ result }: ClientRequest): boolean => typeof result === "obj
 const isLearner = (id: number, { learners = [] }: NodeStatus): boolean => learners.includes(id)
 
 /**
- * The leader has to serve reads. So has a follower that does not reject them, if the adapter claims or the run has seen that followers
- * can. The same goes for learners.
+ * Reads at the leader, and at each member that is connected to it. The leader has to serve its read. A follower has to
+ * do so too, unless it rejects the read, but only if the adapter claims `followerReads` or some follower has served a
+ * read in this run. Learners are treated like followers, but only a read that a learner has served counts for them.
  */
 function readEverywhere(recovery: Recovery): RetriedRequest {
   const { simulation } = recovery
@@ -117,7 +118,7 @@ function readEverywhere(recovery: Recovery): RetriedRequest {
         if (first.result === undefined)
           for (let more = 1; more < readsAtOnce; more += 1) await simulation.request("read", id)
       }
-      // One response may then confirm several reads.
+      // If the messages that confirm the reads arrive in reverse order, one response may confirm several reads.
       if (recovery.event.reordersReads) await recovery.reorderMessages()
     },
     findMissing(leader) {
@@ -132,6 +133,7 @@ function readEverywhere(recovery: Recovery): RetriedRequest {
 /** Some libraries take the target only as a hint, so any other leader will do. */
 function handOver(recovery: Recovery, first: SimulatedNode): RetriedRequest | undefined {
   const targets = recovery.listConnected(first.status.voters ?? recovery.group, first).filter((node) => node !== first)
+  // The id of the event varies the target from run to run, and keeps it the same in a replay.
   const target = targets[recovery.event.id % targets.length]?.id
   if (target === undefined) return undefined
   return {
@@ -172,6 +174,8 @@ function changeMembers({ simulation }: Recovery, request: MemberRequest): Retrie
       }
       return simulation.ask(toMemberStep({ ...request, ...rest, node: id }))
     },
+    // If a node that is to be removed has become the leader, the request is given up, because some libraries refuse to
+    // remove their leader.
     findMissing: ({ id, status }) =>
       isDone(status) || remove.includes(id)
         ? undefined

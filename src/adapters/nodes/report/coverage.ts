@@ -29,7 +29,7 @@ type AdapterAbilities = Pick<AdapterConnection, "has" | "settings">
 interface Situation {
   isPossible?(adapter: AdapterAbilities): boolean
   isReached(moment: Moment): boolean
-  /** Set if few runs aim at it, because it is costly. */
+  /** Set if few runs aim at it, because it is costly. It is then never reported as seldom reached. */
   readonly isRare?: true
 }
 
@@ -40,6 +40,7 @@ const changesVoters: Pick<Situation, "isPossible"> = {
   isPossible: ({ has }) => memberOperations.some((op) => op !== "addLearner" && has(op)),
 }
 const removesVoters = ({ has }: AdapterAbilities): boolean => has("removeVoter") || has("changeVoters")
+/** Whether the event is a recovery of only some of the nodes. */
 const isBareRecovery = ({ event, before }: Moment): boolean =>
   event.op === "recover" && event.peers.length + 1 < before.length
 
@@ -180,13 +181,13 @@ const restart: StepEffect = {
     node.role === "leader" ? record.statuses[event.node - 1]?.role !== "leader" : undefined,
 }
 
-/** Whether the node that was asked has listed the target as a voter, or has not, from this event on. */
+/** Whether, after this event or a later one, the node that was asked lists the target as a voter (`isListed`) or does not list it. */
 const comesToList = ({ event, record, later }: Moment, isListed: boolean): boolean =>
   [record, ...later].some(
     ({ statuses }) => statuses[event.node - 1]?.voters?.includes(event.target ?? event.remove?.[0] ?? 0) === isListed,
   )
 
-/** A status cannot show the effect of `snapshot`, or what `powerLoss` has lost. */
+/** How a status shows that a step has worked. A status cannot show the effect of `snapshot`, or what `powerLoss` has lost. */
 const stepEffects: Readonly<Partial<Record<NodeEvent["op"], StepEffect>>> = {
   crash: restart,
   powerLoss: restart,
@@ -261,7 +262,7 @@ export function countCoverage({ records, settings: { electionTicks } }: Simulati
       const had = effect.hadEffect(moment)
       if (had !== undefined) addCount(counts, name, Number(had))
     }
-    // The client of a recovery retries, so its transfers succeed more often.
+    // The transfers of a recovery count too. Its client retries, so they succeed more often than those of single events.
     for (const { op, target } of event.op === "recover" ? record.asked : [])
       if (op === "transferLeadership" && record.winners.some(({ node }) => node === target)) addCount(counts, op)
     if (record.finished.some(isServedByFollower)) addCount(counts, followerReads)
@@ -288,7 +289,7 @@ export const listSeldomReached = (
     }),
   )
 
-/** Each with what was seen instead. */
+/** The steps that were tried and never had their effect, each with what was seen instead. */
 export function listStepsWithoutEffect(
   counts: ReadonlyMap<string, number>,
   { settings }: AdapterAbilities,

@@ -1,4 +1,5 @@
-// Names the late and repeated messages of an event. A long list loses details first, and a rare type of message last.
+// Names the late and repeated messages of an event. A long list is shortened by grouping the messages by link, then by type,
+// and at last by leaving out the most frequent types.
 
 import { groupBy } from "../../../support/collections.ts"
 import { formatCount, formatList, formatNumber } from "../../../support/text.ts"
@@ -27,7 +28,7 @@ export function formatLateMessages(
   const late = deliveries.filter((one) => isLate(event, one))
   const last = late.at(-1)
   if (last === undefined) return ""
-  // The sentence of `deliver` begins with the receiver.
+  // The sentence of a `deliver` event already names the receiver, so its messages name only their sender.
   const linkOf = ({ message: { from, to } }: Delivery): string =>
     event.op === "deliver" && to === event.node ? `from ${from}` : `${from}→${to}`
   const byLabel = (one: Delivery): string => `${one.message.label} ${linkOf(one)}`

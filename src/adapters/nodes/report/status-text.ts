@@ -6,7 +6,7 @@ import type { NodeStatus, NodeTimelineRow } from "../../protocol/node-types.ts"
 
 const textLengthMax = 90
 
-/** Cutting may split a surrogate pair. */
+/** The halves of surrogate pairs, which cutting a text may leave behind. */
 const halfCharacters = /\p{Cs}/gu
 
 /** The adapter's own text, or else the node's Raft state. */
@@ -39,6 +39,7 @@ function showText(text: string, before: string): string {
   const whole = escapeControlCharacters(text)
   if (whole.length <= textLengthMax) return whole || "(no text)"
   const [cut = ""] = truncateAlike([whole, escapeControlCharacters(before)], textLengthMax)
+  // A cut that is shorter than the limit has reached the end of the text. The end is then shown at the full length.
   const end = `…${whole.slice(1 - textLengthMax)}`
   return (cut.length < textLengthMax ? end : cut).replaceAll(halfCharacters, "")
 }

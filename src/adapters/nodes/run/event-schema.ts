@@ -7,6 +7,7 @@ import { eventTypes } from "../generate/event-types.ts"
 import { outageTimeouts } from "../simulate/events.ts"
 import { newNodesMax } from "../simulate/members.ts"
 
+/** A run starts with at most 7 nodes, and may add some. */
 const nodeId = z
   .int()
   .min(1)

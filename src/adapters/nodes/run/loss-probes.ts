@@ -5,7 +5,7 @@ import type { NodeEvent, NodeRun } from "../../protocol/node-types.ts"
 import type { Simulation } from "../simulate/simulation.ts"
 import { listBareMajorities } from "../simulate/voters.ts"
 
-/** The last events with an acknowledgement, after each of which all nodes fail. */
+/** At how many of its last events with an acknowledgement the run is cut off. */
 const acknowledgementsMax = 3
 
 /**
@@ -24,10 +24,12 @@ export function* listLossProbes(simulation: Simulation, run: NodeRun): Iterable<
   }
 
   yield* endEach(events.slice(0, -1))
-  // A later step may sync what was confirmed too early. Only a kind of fault that the run has had is repeated.
+  // All nodes fail right after the acknowledgement, because a later step might sync a write that was confirmed too early.
+  // The fault is of a kind that the run has had.
   const op = (["powerLoss", "crash"] as const).find((fault) => events.some((event) => event.op === fault))
   if (op === undefined) return
   const faults = nodes.map(({ id }): NodeEvent => ({ id: nextId + id, op, node: id, peers: [] }))
+  // `records[0]` is the start, so `records[length]` belongs to the last of the first `length` events.
   const lengths = [...events.keys()].filter((length) =>
     records[length]?.finished.some(({ result }) => result === "acknowledged"),
   )

@@ -7,7 +7,8 @@ import type { NodeRun } from "../../protocol/node-types.ts"
 
 /**
  * Returns a note for each type that no node has sent. A run may name such a type, because a fix can keep a message from being sent.
- * It is refused if it looks like a type that was sent and that its event does not name, or if no type in `only` was sent.
+ * But the run is refused if the type looks like a misspelling of a sent type that the event does not name. It is also refused if
+ * none of the types in an event's `only` was sent.
  */
 export function checkMessageTypes({ events }: NodeRun, sent: readonly string[]): readonly string[] {
   const notes: string[] = []

@@ -24,6 +24,7 @@ export const newNodeReplay =
     const finished = await completeRun(connection, saved, limits, wasViolated)
     return {
       ...finished,
+      // A skipped recovery is not excused, because `completeRun` makes it with all nodes instead.
       excusedEvents: listExcused(finished, wasViolated).flatMap(({ id, op }) => (op === "recover" ? [] : id)),
     }
   }
@@ -41,9 +42,9 @@ export async function replayWrittenRun(
 }
 
 /**
- * The skipped events that do not keep the replay from passing. If a check saved the file, those are all that the
- * adapter supports. In a hand-written file they begin with the first event whose node had the wrong role, because an
- * earlier skip may be a mistake in the file.
+ * The skipped events that do not keep the replay from passing. An event that the adapter does not support is never
+ * excused. If a check saved the file, all others are. In a hand-written file, they are excused only from the first event
+ * whose node had the wrong role, because an earlier skip may be a mistake in the file.
  */
 function listExcused({ skipped }: FinishedNodeRun, wasViolated: boolean): readonly NodeEvent[] {
   const first = wasViolated ? 0 : skipped.findIndex(({ reason }) => reason === "role")
@@ -85,7 +86,10 @@ async function completeRun(
 
 const countNodes = ({ records }: FinishedNodeRun): number => records.at(-1)?.statuses.length ?? 0
 
-/** Whether an addition leaves `catchUp` open, and no node has ever listed its voter. */
+/**
+ * Whether an `addVoter` event does not say whether its node may catch up first (`catchUp`), and no node has ever listed
+ * that voter.
+ */
 function hasHastyAddition({ run, records }: FinishedNodeRun): boolean {
   const listed = new Set(records.flatMap(({ statuses }) => statuses.flatMap(({ voters = [] }) => voters)))
   return run.events.some(

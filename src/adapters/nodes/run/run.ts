@@ -34,6 +34,7 @@ export interface FinishedNodeRun extends FinishedAdapterRun {
   readonly records: readonly EventRecord[]
   readonly skipped: readonly SkippedEvent[]
   readonly sentTypes: readonly string[]
+  /** Whether in the end a voter lists other voters than the newest leader does. */
   readonly endsWithVotersInDoubt: boolean
   /** The node that has failed, if the run knows it. */
   readonly failedNode: number | undefined
@@ -52,7 +53,8 @@ export async function runNodes(
   const { failedNode: node, run } = finished
   const last = run.events.at(-1)
   if (node === undefined || last === undefined || planned.randomEvents === undefined) return finished
-  // An adapter has no state to go on from after a failure. So the node crashes just before, which also ends its connections.
+  // The detour: a node that has failed has no state to go on from. So it crashes in place of that event, which also ends its
+  // connections. If the event was itself a crash, it is only left out.
   const crashes = last.op !== "crash" && last.op !== "powerLoss"
   const instead: readonly NodeEvent[] = crashes ? [{ id: last.id, op: "crash", node, peers: [] }] : []
   return { ...finished, detour: { ...planned, detours: new Map(planned.detours).set(last.id, instead) } }
@@ -85,6 +87,8 @@ async function runEvents(
       }
       events.push(event)
       simulation.splitsBatches = splitsLastEvent && event === planned.events.at(-1)
+      // The messages that earlier events have left under way are delayed, so that this event delivers only those that it
+      // causes.
       if (!inheritsBacklog(simulation.records.at(-1), event)) simulation.network.delayAll()
       const record = simulation.beginEvent(event)
       await (event.op === "recover" ? recover : performEvent)(simulation, event, record)
@@ -143,7 +147,8 @@ const backlogNote =
   "An event has ended with hundreds of messages under way. Only a recovery right after it would show whether they are a flood."
 
 function explainSkip(simulation: Simulation, event: NodeEvent): SkippedEvent["reason"] {
-  // Only the library's own claim that nodes are recovering keeps an existing node from crashing. That is no sign of a fix.
+  // An existing node is kept from crashing only while the library reports nodes as `recovering`. Such a skip is no sign that
+  // a bug was fixed, so it gets the reason that a replay never excuses.
   const isCrash = (event.op === "crash" || event.op === "powerLoss") && event.node <= simulation.nodes.length
   if (isCrash || !isEventOffered(simulation, event)) return "adapter"
   const role = simulation.nodes[event.node - 1]?.status.role

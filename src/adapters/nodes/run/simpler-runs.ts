@@ -19,9 +19,11 @@ function* listSimplerEvents(event: NodeEvent, { winners }: EventRecord): Iterabl
     peers: [node, ...peers].filter((one) => one !== other),
   })
   const winner = winners.at(-1)?.node
-  // An election that names its winner survives the removal of other events.
+  // An event in which a node happened to win becomes an `elect` at that node, which still has that winner once other events
+  // are removed.
   if (winner !== undefined && op !== "elect")
     for (const after of [undefined, 0]) yield { id, op: "elect", ...moveTo(winner), hops: after, expiresLeases: true }
+  // A recovery may matter only for its write, so a plain write at each of its nodes is tried.
   if (op === "recover") for (const other of [node, ...peers]) yield { id, op: "write", ...moveTo(other) }
   if (op === "recover" && event.count !== undefined) yield { ...event, count: undefined }
   if (op === "recover") yield* listSimplerRecoveries(event)
@@ -50,6 +52,7 @@ function* listSimplerRecoveries(event: NodeEvent): Iterable<NodeEvent> {
 }
 
 function* listSmallerChanges({ add = [], remove = [], ...event }: NodeEvent): Iterable<NodeEvent> {
+  // `changeVoters` gives a new node no time to catch up. Without `catchUp: false`, a replay might add that time.
   for (const target of add) yield { ...event, op: "addVoter", target, catchUp: false }
   for (const target of remove) yield { ...event, op: "removeVoter", target }
   if (add.length > 1) for (const id of add) yield { ...event, add: [id], remove }

@@ -10,7 +10,7 @@ import { isSureMajority, listFirstVoters } from "./voters.ts"
 /** For so many election timeouts, a long outage keeps a minority away. */
 export const outageTimeouts = 30
 
-/** The faults stop at all nodes. */
+/** The event in which the faults stop at all nodes. */
 export const newRecovery = (id: number, nodes: number): NodeEvent => ({
   id,
   op: "recover",
@@ -84,6 +84,7 @@ export function isEventPossible(simulation: Simulation, event: NodeEvent): boole
     case "hold":
     case "release":
       return queues.get(node, queue).isHeld === (op === "release")
+    // A recovering node counts as failed. While there is one, a further crash must leave a working majority.
     case "crash":
     case "powerLoss":
       return (
@@ -92,9 +93,10 @@ export function isEventPossible(simulation: Simulation, event: NodeEvent): boole
       )
     case "recover": {
       const group = listGroup(simulation, event)
+      // The nodes of the group must all reach each other.
       if (cut.some((link) => link.every((id) => group.includes(id)))) return false
       if (group.length === nodes.length) return keepsWorkingMajority(simulation, ({ hasLostState }) => hasLostState)
-      // Other members may need another majority.
+      // A change of the members could leave the group without a majority, so only a recovery of all nodes may make one.
       if (finishes.some(isMemberOperation)) return false
       return isSureMajority(
         simulation,

@@ -32,12 +32,13 @@ export function isMemberRequestPossible(simulation: Simulation, request: MemberR
   const newNodes = listNewNodes(simulation, request.node)
   const leaving = [...remove, ...listRequestedRemovals(records)]
   const staying = [...voters, ...add].filter((id) => !leaving.includes(id))
-  // A library may treat a learner's addition as the demotion of a voter that is being added.
+  // A node that was ever requested as a voter is not added as a learner, because a library may treat that as its demotion.
   const mayBeVoter = (id: number): boolean =>
     records.some(({ asked }) => asked.some((step) => toVoterChange(step).add.includes(id)))
   return (
     joining.length + remove.length > 0 &&
     new Set([...joining, ...remove]).size === joining.length + remove.length &&
+    // New nodes start in the order of their ids, so a request may not skip an id.
     joining.every((id) => newNodes.includes(id) && (id <= nodes.length + 1 || joining.includes(id - 1))) &&
     (request.op !== "addLearner" || !joining.some((id) => learners.includes(id) || mayBeVoter(id))) &&
     remove.every((id) => voters.includes(id)) &&

@@ -13,7 +13,7 @@ export interface SentMessage extends Omit<MessageName, "position"> {
   readonly to: number
   readonly label: string
   readonly body: unknown
-  /** Those of its sender. */
+  /** The epoch and the role that its sender had when it sent the message. */
   readonly epoch: number
   readonly role: NodeStatus["role"]
   fate: "underWay" | "delivered" | "dropped"
@@ -33,7 +33,7 @@ export const messagesInHopMax = 200
 /** With jitter, one link in so many delivers nothing in a hop. */
 const stalledLinkOdds = 3
 
-/** It is never empty. The messages before `start` have left it. */
+/** The waiting messages of one link and type. A lane is deleted once it is empty. The messages before `start` have left it. */
 interface Lane extends Pick<SentMessage, "from" | "to" | "type"> {
   readonly key: string
   readonly messages: SentMessage[]
@@ -89,7 +89,10 @@ export class MovingMessages {
     return open
   }
 
-  /** `order` must agree with the end of the lanes from which the messages leave. */
+  /**
+   * Removes the first messages by `order`. They leave at the end of each lane if `isNewestFirst`, and else at its start,
+   * so `order` must sort the messages of one lane in that direction.
+   */
   #take(lanes: readonly Lane[], order: Order, isNewestFirst: boolean): readonly SentMessage[] {
     const candidates: { readonly message: SentMessage; readonly lane: Lane }[] = []
     for (const lane of lanes) {

@@ -1,4 +1,5 @@
-// Short moments of a run in which a rare fault can strike. `generate/scripts.ts` has the events for each, and a pass names those that never came.
+// Short moments of a run in which a rare fault can strike. `generate/scripts.ts` has the events that follow each moment.
+// The report of a pass names the situations that no run has reached.
 
 import type { NodeStatus } from "../../protocol/node-types.ts"
 import type { EventRecord } from "./simulation.ts"

@@ -129,6 +129,7 @@ async function addCaughtUpVoter(simulation: Simulation, event: NodeEvent, target
     // The leader may have questions for the new node, such as its version.
     if (isObserver) await exchangeMessages(simulation, [leader.id, target], {}, isOver)
     await exchangeMessages(simulation, group, event)
+    // An event with a hop limit or without peers is meant to leave the change unfinished, so its request is not repeated.
     if (isOver() || requests === additionRequestsMax || event.hops !== undefined || group.length === 1) return
     await runTimer(simulation, leader.id)
     await exchangeMessages(simulation, group, event)
@@ -160,9 +161,12 @@ async function runTimer(simulation: Simulation, id: number): Promise<void> {
   const node = simulation.node(id)
   const { role, epoch } = node.status
   const { sentCount } = network
+  // Only a follower that may campaign is counted. If most of them do nothing, the report says that `electionTicks` may be
+  // too low.
   const isCounted = role === "follower" && node.status.voters?.includes(id) !== false && !node.status.recovering
   if (isCounted) addCount(simulation.counts.coverage, timerCounts.runs)
-  // Several ticks at once save round trips. They stay below the shortest usual timeout and the usual heartbeat interval.
+  // Several ticks at once save round trips. They stay below the usual heartbeat interval at a leader, and below the shortest
+  // usual election timeout at other nodes.
   const ticksAtOnce = Math.ceil(settings.electionTicks / (role === "leader" ? 20 : 2.5))
   for (let ticks = 0; ticks <= settings.electionTicks; ticks += ticksAtOnce) {
     await simulation.tick([id], ticksAtOnce)
@@ -195,10 +199,12 @@ async function campaign(simulation: Simulation, event: NodeEvent, { winners, del
     const isSilent = (id: number): boolean => !deliveries.some(({ message }) => message.from === id)
     const isUnmoved = (id: number): boolean => simulation.node(id).status.epoch < node.status.epoch
     const hasLease = (id: number): boolean => isSilent(id) || (event.expiresLeases === true && isUnmoved(id))
+    // The leases have run out, and the node still has not entered a new epoch, so another attempt would not help.
     if (hasExpiredLeases && node.status.epoch === epoch) return
     if (hasExpiredLeases || (node.status.epoch !== epoch && !voters.some(hasLease))) continue
     hasExpiredLeases = true
     await simulation.tick(voters, simulation.settings.electionTicks)
+    // The voters may have timed out themselves. Their messages are delayed, so that the next attempt overtakes them.
     simulation.network.delayAll()
   }
 }

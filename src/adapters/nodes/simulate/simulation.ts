@@ -32,7 +32,7 @@ export interface SimulatedNode {
   status: NodeStatus
   /** Whether it has been `recovering` ever since its last boot. Only then does it count as failed. */
   isRecovering: boolean
-  /** Whether that boot was a restart. */
+  /** Whether it has been `recovering` ever since a restart, as opposed to its first boot. */
   hasLostState: boolean
   /** Serials of messages: the newest that it has received, and the first that its last step could send. */
   newestReceived: number
@@ -43,11 +43,11 @@ export interface ClientRequest {
   readonly id: number
   readonly op: "write" | "read"
   readonly node: number
-  /** Of that node, when it got the request. */
+  /** The status of that node when it got the request. */
   readonly status: NodeStatus
   readonly start: RequestStart
   result?: WriteResult | ReadResult
-  /** Of that node, when it responded. */
+  /** The status of that node when it responded. */
   lastStatus?: NodeStatus
 }
 
@@ -232,13 +232,14 @@ export class Simulation {
     while (this.nodes.length < last) await this.take([{ op: "boot", node: this.nodes.length + 1 }])
   }
 
-  /** `messages` has what each step delivers. */
+  /** Takes the steps as one batch, and then runs the local queues. `messages` has the message that each step delivers. */
   take(steps: readonly NodeStep[], messages: readonly SentMessage[] = []): Promise<void> {
     const taking = this.#takeBatch(steps, messages)
     return this.has("dequeue") ? taking.then(() => this.runQueues()) : taking
   }
 
   async runQueues(): Promise<void> {
+    // `stepCount` keeps the number of steps before the first item.
     for (const { stepCount } = this; ;) {
       const steps = this.queues.listDueSteps()
       if (steps[0] === undefined) return
@@ -261,7 +262,7 @@ export class Simulation {
         steps,
         messages.map(({ label }) => label),
       )
-    // A failure in the first step still shows its message.
+    // The first delivery is noted before the call, so that the timeline shows its message even if that step fails.
     this.#noteDelivery(messages[0])
     this.lastAsked = first.node
     this.isInBatch = steps.length > 1
@@ -357,6 +358,7 @@ export class Simulation {
   }
 
   #send(step: NodeStep, { to, label: given, message }: NonNullable<StepOutput["sent"]>[number]): void {
+    // A node that boots may send to nodes which have not booted yet.
     if (this.nodes[to - 1] === undefined && (step.op !== "boot" || to < 1))
       throw new AdapterError(
         describeStep(step),

@@ -9,11 +9,11 @@ import type { EventRecord, SimulatedNode, Simulation } from "./simulation.ts"
 
 export const listFirstVoters = ({ records }: Simulation): readonly number[] => upTo(records[0]?.statuses.length ?? 0)
 
-/** Whether or not the leader has done it. */
+/** The voters whose removal was requested, whether or not a leader has removed them. */
 export const listRequestedRemovals = (records: readonly EventRecord[]): readonly number[] =>
   records.flatMap(({ asked }) => asked.flatMap((step) => toVoterChange(step).remove))
 
-/** A status without the field claims nothing. */
+/** Whether a status lists other voters than these. It is false for a status without `voters`. */
 export const hasOtherVoters = ({ voters }: NodeStatus, expected: readonly number[]): boolean =>
   voters !== undefined && !(voters.every((id) => expected.includes(id)) && expected.every((id) => voters.includes(id)))
 
@@ -48,6 +48,7 @@ type NodeSet = number
 
 const toSet = (ids: readonly number[]): NodeSet => ids.reduce((set, id) => set | (1 << id), 0)
 
+/** Each round clears the lowest bit that is set. */
 function countNodes(set: NodeSet): number {
   let count = 0
   for (let rest = set; rest !== 0; rest &= rest - 1) count += 1
@@ -55,8 +56,9 @@ function countNodes(set: NodeSet): number {
 }
 
 /**
- * Each set of voters that may still decide something: the last one that has settled, with any of the changes that it does not show.
- * A request may take effect long after it was made, so only its visible effect ends it.
+ * Each set of voters that may still decide something. It starts with the last voters that have settled, and applies
+ * every combination of the requested changes, because a request may take effect long after it was made. Only a node
+ * whose removal has settled (`gone`) cannot return.
  */
 function listPossibleVoters(simulation: Simulation): readonly NodeSet[] {
   const { records, settings } = simulation
@@ -92,6 +94,7 @@ export function listBareMajorities(simulation: Simulation): readonly (readonly n
   const ids = simulation.nodes.map(({ id }) => id)
   const isSure = (group: NodeSet): boolean => possible.every((voters) => isMajorityOf(group, voters))
   return upTo(2 ** ids.length - 1).flatMap((bits) => {
+    // `bits` counts through all groups that are not empty. Ids start at 1, so bit 0 stays unused.
     const group = bits << 1
     if (!isSure(group)) return []
     const members = ids.filter((id) => group & (1 << id))
@@ -103,7 +106,8 @@ export function listBareMajorities(simulation: Simulation): readonly (readonly n
 export function describeVoterDispute(simulation: Simulation, group: readonly number[], leader?: SimulatedNode): string {
   const nodes = group.map((id) => simulation.node(id))
   const removals = listRequestedRemovals(simulation.records)
-  // A follower that is stuck has old voters as a consequence. So a leader's voters alone say who is needed.
+  // The nodes that count as voters. If there is a leader, only its list matters, because a stuck follower has old voters
+  // merely as a consequence of being stuck.
   const counted = nodes.filter(({ id }) =>
     (leader ? [leader] : nodes).some(({ status }) => status.voters?.includes(id)),
   )

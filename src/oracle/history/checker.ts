@@ -36,7 +36,7 @@ export interface HistoryCheckResult extends Pick<HistoryReport, "parts" | "undec
   witness(): HistoryReport["witness"]
 }
 
-/** The findings of a check with their causes, and those that weak settings allow. */
+/** The findings of a check once each has its cause, including those that only a check with safe settings finds. */
 export type CausedResult = Pick<HistoryCheckResult, "findings" | "leftOut" | "isStopped">
 
 /** A response that contradicts the others. */
@@ -44,9 +44,9 @@ export interface ImpossibleResponse {
   readonly line: number
   /** The violated property, if the checker knows it before the explanation. */
   readonly property?: string
-  /** By default, nothing explains it. */
+  /** Why it happened, such as a weak setting. By default nothing explains it, and it fails the check. */
   readonly cause?: Cause
-  /** When the system's guarantee covers it, if that depends on more than the history shows. */
+  /** A sentence on the conditions under which the system's guarantee covers this loss, because the history may not show them. */
   readonly guarantee?: string
   /** An operation that the checker did not get, and that may have made this response right. */
   readonly explainedBy?: SkippedOperation | undefined

@@ -8,10 +8,11 @@ import type { HistoryReport } from "./report.ts"
 
 /** What a check has left open. All lines are numbers of events. */
 export interface OpenQuestions extends Pick<HistoryReport, "undecided" | "leftOut" | "stoppedAt"> {
-  /** The impossible responses that input which was left out may explain. */
+  /** The responses that look impossible, but that a skipped operation or a line which does not fit the format may explain. */
   readonly uncertain: readonly ImpossibleResponse[]
   /** The first line that was left out because it does not fit the format, or Infinity. */
   readonly firstMisfit: number
+  /** Whether something was written, and no read could have shown its loss. */
   readonly isUnread: boolean
 }
 

@@ -11,17 +11,18 @@ import type { HistoryEvent } from "./read/line.ts"
 
 /** What a checker was given. */
 export interface HistoryReadProgress {
-  /** The numbers of the lines. */
+  /** The line numbers of the requests and notices, and those of the responses. */
   readonly requests: number[]
   readonly answers: number[]
   /** The last line that was read. */
   last: number
+  /** Whether any response was `ok`. */
   hasSucceeded: boolean
   /** Why no more was read: the history ended, the checker had enough, `shouldStop` said so, or a line is wrong. */
   end: "whole" | "enough" | "stopped" | QuorateError
 }
 
-/** `shouldStop` reads the clock, which takes too long to do for each line. */
+/** `shouldStop` reads the clock, which takes too long to do for each line. Only the first few lines each get a call. */
 const stopCheckInterval = 8
 
 /** Gives the lines after the header to a checker. */

@@ -55,7 +55,10 @@ export function historyInFile(path: string, options: HistoryFileOptions = {}): H
   }
 }
 
-/** What the start of a text shows. The reader of lines says what is wrong with a text that shows nothing. */
+/**
+ * Reads until the first character that is neither a blank nor an opening bracket. A text that has none, or cannot be
+ * read, counts as a sequence of events, whose reader then says what is wrong.
+ */
 function detectLayout(text: Text): { readonly syntax: HistorySyntax; readonly isList: boolean } {
   let syntax = json
   try {

@@ -34,6 +34,7 @@ type TimelineVerdict = Pick<HistoryReport, "system" | "stoppedAt"> & {
 
 /** The operations of a history that was checked, as bars in time. */
 export function createTimeline(history: History, { system, violation, stoppedAt }: TimelineVerdict): HistoryTimeline {
+  // The check was stopped before its first operation, perhaps before it knew the system.
   if (stoppedAt === 0) return { bars: [], remarks: [], hidden: 0 }
   const known = systems.find(({ name }) => name === system)
   invariant(known !== undefined, "a history that was checked has a known system")
@@ -71,6 +72,7 @@ export function judgeHistory(history: History, options: JudgeHistoryOptions = {}
 export const checkResponses = (history: History, options: JudgeHistoryOptions = {}): HistoryReport =>
   judgeWith(systems.map(withoutHarms), history, options)
 
+/** The same system, but it does not look for the losses that weak settings allow, and does not doubt a history without reads. */
 const withoutHarms = ({ findCauses: _, checker, ...system }: AnySystem): AnySystem => ({
   ...system,
   checker(config, around) {

@@ -64,7 +64,7 @@ export function createHistoryReport<E extends HistoryEvent, C>(
       skipped: () => [...(history.skipped?.() ?? []), ...reader.skipped()].sort((a, b) => a.request - b.request),
     })
     const progress = feed(checker, history, reader, shouldStop)
-    // A line that was cut off may show what is missing at the end.
+    // The history is not whole if its last line was cut off, because that line may show what seems to be missing.
     const checked = checker.end(progress.end === "whole" && !history.leftOut?.().some(({ isDoubt }) => isDoubt))
     return { reader, progress, checked: progress.end === "stopped" ? { ...checked, isStopped: true } : checked }
   }
@@ -73,6 +73,7 @@ export function createHistoryReport<E extends HistoryEvent, C>(
     const pass = check(given, fixesTypos)
     const { reader, progress, checked } = pass
     const caused = system.findCauses?.(checked, given, (other) => check(other, fixesTypos).checked, losses) ?? checked
+    // A line that was left out may explain any later response, so only a finding before the first such line is certain.
     const firstMisfit = fixesTypos ? Number.POSITIVE_INFINITY : reader.firstMisfit()
     const isCertain = ({ line, explainedBy }: ImpossibleResponse): boolean => line < firstMisfit && !explainedBy
     const certain = caused.findings.filter(isCertain)
@@ -104,9 +105,12 @@ export function createHistoryReport<E extends HistoryEvent, C>(
   const { reader, progress } = asWritten
   const { verdict } = asWritten.report
   if (progress.end instanceof QuorateError && verdict !== "violated") throw progress.end
+  // The reading has ended before the checksum of a compressed file. `verify` throws if the file is damaged, so that damage
+  // is not reported as a violation.
   if (verdict === "violated" && progress.end !== "whole") unlessStopped(() => history.verify?.())
 
-  // A name that is nearly a known one may be the recorder's own. So a verdict must hold in both readings, if both fit the format.
+  // A name that is nearly a known one may be a typo, or the recorder's own. So the verdict must hold both as written and
+  // with such names corrected, unless the corrected history does not fit the format.
   const other = verdict !== "undecided" && reader.hasNearMisses() ? judge(true) : undefined
   const agrees = other === undefined || other.progress.end instanceof QuorateError || other.report.verdict === verdict
   const judgement = agrees ? asWritten : doubtSpelling(asWritten)
@@ -135,7 +139,8 @@ function explainJudgement(system: string, history: History, judgement: Judgement
   const violations = report.violations.map(explain)
   const until = report.verdict === "violated" ? (certain[0]?.line ?? 0) : Number.POSITIVE_INFINITY
   const operations = progress.answers.findLastIndex((number) => number < until) + 1
-  // The requests and responses before the first impossible response.
+  // The number of requests and responses before the first impossible response. For a translated history, the report gives
+  // the position of the last of them in the file instead. Its event number is one higher, because the header comes first.
   const explained = operations + progress.requests.findLastIndex((number) => number <= until) + 1
   return {
     system,

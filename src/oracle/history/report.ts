@@ -60,7 +60,7 @@ export interface HistoryReport extends Report<HistoryViolation> {
 export const describeOperation = ({ process, request, answer }: ToldOperation): string =>
   `client ${process} ${request} → ${answer}`
 
-/** An explanation with the numbers of the file that the events were made of. */
+/** The same explanation, in which the numbers of translated events are replaced by their positions in the original file. */
 export function withOrigins(violation: ResponseExplanation, originOf: (number: number) => number): ResponseExplanation {
   const mapLines = (one: ToldOperation): ToldOperation => ({ ...one, lines: [...new Set(one.lines.map(originOf))] })
   const { line, operation, matters } = violation

@@ -38,8 +38,8 @@ export interface HistoryTimeline {
 const barsMax = 150
 
 /**
- * The operations of a history as bars in time. Of a long one it keeps those that matter, and the last ones before the place
- * where the history ends or becomes impossible.
+ * The operations of a history as bars in time. Of a long one it keeps the operations at the line numbers in `matters`,
+ * and the last ones before the highest of these lines. Without any such line, it keeps the last ones of the history.
  */
 export function buildTimeline<E extends Event, C>(
   { textOf, ...system }: HistorySystem<E, C>,
@@ -90,7 +90,10 @@ function createBar<E extends Event>(
   }
 }
 
-/** Keeps the operations that are meant, and the last others. */
+/**
+ * Keeps at most `barsMax` operations, each as a request with its response. When there are too many, it drops the oldest
+ * one that is not meant, or else the oldest of all.
+ */
 function newKept<E extends Event>(isMeant: (line: HistoryLine<E>) => boolean) {
   const meant = new Map<HistoryLine<E>, HistoryLine<E> | undefined>()
   const others = new Map<HistoryLine<E>, HistoryLine<E> | undefined>()

@@ -113,6 +113,7 @@ export function newFollower<S extends object, L>(
     if (all === undefined) return undefined
     if (all.length === 0) return "impossible"
     sure = all
+    // `states` is where the next quick pass starts, so a single state is enough once there are many.
     states = all.length > fewStates ? all.slice(0, 1) : all
     return "explained"
   }
@@ -139,6 +140,7 @@ export function newFollower<S extends object, L>(
       kept.pop()
       count -= 1
       if (all === undefined) return "undecided"
+      // After an impossible line, `states()` gives all the states that were possible before it.
       states = allStates() ?? states
       return "impossible"
     },

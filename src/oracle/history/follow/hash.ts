@@ -1,5 +1,6 @@
 // A structural hash of immutable states, with which possible-states.ts finds duplicates. States with equal hashes are
-// still compared in full, so a collision costs only time.
+// still compared in full, so a collision costs only time. The small numbers 1, 2, 3 and 5 are the start values for
+// integers, lists, records and texts. The large ones are the multipliers of FNV and MurmurHash3.
 
 import { isPlainRecord } from "../../../support/collections.ts"
 

@@ -89,6 +89,7 @@ export function newStateFinder<S extends object, L>(
     after(states, line, index, care, most) {
       const before = newDistinctList(states, hashOf)
       let found: PossibleState<S>[] = []
+      // `before.all` grows in this loop, so the states after hidden steps are visited too.
       for (const one of before.all) {
         const steps = observer.shows(line, one.state, care)
         if (steps === undefined) found.push(one)

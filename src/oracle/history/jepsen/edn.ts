@@ -84,10 +84,12 @@ function readForm(cursor: Cursor, depth: number): unknown {
       return readMap(cursor, depth + 1)
     case '"':
       return unescapeText(readQuoted(cursor))
+    // A character, such as `\a` or `\newline`. The one after the backslash may be a delimiter.
     case "\\":
       return parseCharacter(readWord(cursor, 1, 2))
     case "#":
       return readDispatch(cursor, depth + 1)
+    // Metadata, which is read and dropped.
     case "^":
       cursor.at += 1
       readForm(cursor, depth + 1)
@@ -101,7 +103,10 @@ function readForm(cursor: Cursor, depth: number): unknown {
   }
 }
 
-/** The word at the cursor without its `prefix`. Its first characters, as many as `least`, may be of any kind. */
+/**
+ * Reads the word at the cursor, and returns it without its first `prefix` characters. Its first `least` characters may
+ * be of any kind, even delimiters.
+ */
 function readWord(cursor: Cursor, prefix: number, least = 1): string {
   const { text, at } = cursor
   cursor.at = endOfWord(text, at + least)
@@ -109,7 +114,10 @@ function readWord(cursor: Cursor, prefix: number, least = 1): string {
   return text.slice(at + prefix, cursor.at)
 }
 
-/** Most words are such numbers, and need no text of their own. */
+/**
+ * Reads a whole number of up to 15 digits without making a string, because most words are such numbers. Undefined for
+ * any other word.
+ */
 function readSmallNumber(cursor: Cursor): number | undefined {
   const { text, at: from } = cursor
   let number = 0
@@ -174,7 +182,7 @@ function readList(cursor: Cursor, end: string, depth: number): unknown[] {
   cursor.at += 1
   while (peek(cursor, depth) !== end) items.push(readForm(cursor, depth))
   cursor.at += 1
-  // A list that has grown has room for many more items, and a copy has none.
+  // An array that has grown by `push` has spare capacity. The copy has none, and so takes less memory.
   return items.slice()
 }
 
@@ -200,7 +208,10 @@ function nameOf(key: unknown, namespace: string | undefined): string | number {
   return key.includes("/") ? key.replace(/^_\//, "") : `${namespace}/${key}`
 }
 
-/** A form that begins with `#`. */
+/**
+ * A form that begins with `#`: a symbolic value such as `##Inf`, a var (`#'`), a set, a regular expression, a map with a
+ * namespace (`#:`), or a tagged form.
+ */
 function readDispatch(cursor: Cursor, depth: number): unknown {
   const kind = cursor.text[cursor.at + 1]
   if (kind === "#" || kind === "'") return readWord(cursor, 0)

@@ -45,6 +45,7 @@ function trackOtherProcesses(file: History): History {
   return {
     ...file,
     *events(isWanted) {
+      // The events can be read several times, and each reading collects the skipped operations afresh.
       const own = newSkippedOperations()
       skipped = own
       for (const event of file.events(isWanted)) {
@@ -52,7 +53,7 @@ function trackOtherProcesses(file: History): History {
         if (isRecord(data) && !isOfClient(data) && data.process !== "nemesis") {
           const process = formatData(data.process)
           others.add(process)
-          // A process that injects faults has only `info`.
+          // A process that injects faults has only `info` events, so none of its operations counts as skipped.
           if (data.type === "invoke") own.onRequest(process, { f: String(data.f), request: number, targets: undefined })
           else own.onResponse(process, toResponse(data as Pick<JepsenOperation, "type" | "error">), number)
         }

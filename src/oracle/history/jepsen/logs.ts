@@ -55,6 +55,8 @@ export function importLogs(source: History, read: () => Iterable<NumberedJepsenO
     ...source,
     events: cacheIterable(translated()),
     originOf: (number) => origins[number - 1] ?? number,
+    // The source numbers its skipped operations by the file. `request` must be the number of the last translated event
+    // before each.
     skipped: () => [
       ...(source.skipped?.() ?? []).map((one) => ({
         ...one,

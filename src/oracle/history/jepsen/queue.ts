@@ -17,9 +17,12 @@ const partitionsIn = (keys: unknown): readonly string[] => (Array.isArray(keys) 
 
 /** `jepsen.tests.kafka`: clients send to partitions and poll them, in transactions or not. */
 export function newQueueWorkload(): JepsenWorkload {
-  /** The processes that have gone to the start of their partitions, which Jepsen's do only for the last polls. */
+  /**
+   * The processes that have sought the start of their partitions. Jepsen's clients do that only for their last polls, so
+   * those are final reads.
+   */
   const finishing = new Set<string>()
-  /** The processes that have subscribed, and those that have polled without. */
+  /** The processes that have subscribed, and those that have got records without having subscribed. */
   const inGroups = new Set<string>()
   const alone = new Set<string>()
   /** The processes that have called `assign`. Their `subscribe` always counts as joining a group. */
@@ -29,7 +32,8 @@ export function newQueueWorkload(): JepsenWorkload {
     const { process, f, value } = operation
     if (f === "debug-topic-partitions") return [{ type: "invoke", f }]
     if (f === "assign") assigning.add(process)
-    // A consumer that gets records before any subscribe or assign is in no group. Jepsen expects it to keep its positions.
+    // A consumer that gets records before any subscribe or assign is in no group, and Jepsen expects it to keep its
+    // positions. So its `subscribe` becomes an `assign` below.
     if (f === "subscribe" && (assigning.has(process) || !alone.has(process))) {
       inGroups.add(process)
       return [{ type: "invoke", f }]
@@ -41,6 +45,8 @@ export function newQueueWorkload(): JepsenWorkload {
     const requests: ImportedEventFields[] = parts.flatMap(([name, key, sent], op) =>
       name === "send" ? [{ type: "invoke", op, f: "produce", partition: partitionOf(key), value: sent }] : [],
     )
+    // `beforeCommit` says that the poll had its response before the commit was sent, which the order of the events cannot
+    // show.
     if (parts.some(isPoll))
       requests.push({ type: "invoke", op: "poll", f: "poll", beforeCommit: true, final: finishing.has(process) })
     // The commit may have been sent at any time after the invocation.

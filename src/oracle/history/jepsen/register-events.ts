@@ -72,7 +72,10 @@ function toNote(data: unknown): object {
   }
 }
 
-/** Our own format takes "4" for 4. To Jepsen they differ, and a store that mixes them up has a bug. */
+/**
+ * A value as text. Our own format treats "4" as 4. To Jepsen they differ, and a store that mixes them up has a bug, so a
+ * string of digits keeps its quotes.
+ */
 function datum(value: unknown): string {
   if (typeof value === "string") return /^-?\d{1,15}$/.test(value) ? `"${value}"` : value
   if (value === undefined || value === null) return "nil"

@@ -59,6 +59,7 @@ function inferShape(requests: ReadonlyMap<string, JepsenOperation>): RegisterSha
   const { f, value } = requests.get("read") ?? requests.get("write") ?? requests.get("cas") ?? {}
   if (isFlatCas({ f, value })) return { hasKeys: true, hasVersions: false }
   const depthOf = (data: unknown): number => (isPair(data) ? 1 + depthOf(data[1]) : 0)
+  // Each key or version wraps the value in a pair. The value of a `cas` is itself a pair, which does not count.
   const depth = depthOf(value) - (f === "cas" ? 1 : 0)
   return { hasKeys: depth >= 1, hasVersions: depth >= 2 && isPair(value) && isPair(value[1]) && value[1][0] === null }
 }

@@ -12,12 +12,16 @@ export interface JepsenWorkload {
   completed(operation: JepsenOperation, invocation: JepsenOperation): readonly ImportedEventFields[]
 }
 
-/** Jepsen's clients map a number to a topic and a partition, each in its own way. */
+/**
+ * The name of the partition for a key. Each of Jepsen's clients maps keys to topics and partitions in its own way, so
+ * this makes up a name in the form `topic-number`.
+ */
 export const partitionOf = (key: unknown): string => (/^\d+$/.test(String(key)) ? `key-${key}` : `${key}-0`)
 
 /**
- * How an operation ended. A client of Jepsen says `fail` only if it is sure, and names the reason in its own words. So an error
- * counts only if it is one of Kafka's, some of which say less than that.
+ * How an operation ended. A client of Jepsen says `fail` only if it is sure that nothing happened, but names the reason
+ * in its own words, and the checker would treat an unknown error as an unknown outcome. So the error of a `fail` is kept
+ * only if it is a known one. Some of those, such as a timeout, do leave the outcome open.
  */
 export function translateOutcome({ type, error }: JepsenOperation): ImportedEventFields {
   const name = Array.isArray(error) ? error[0] : error

@@ -12,6 +12,7 @@ import type { KafkaSettings } from "./settings.ts"
 
 const isLoss = ({ property = "" }: ImpossibleResponse): boolean => property in lostThings
 
+/** The limit of Kafka's guarantee, as a report words it. */
 const bound = "a record survives as long as one in-sync replica keeps it on disk"
 
 export function findKafkaCauses(
@@ -22,7 +23,10 @@ export function findKafkaCauses(
 ): CausedResult {
   const findings = [...explainLosses(checked, settings, recheck, accepted)]
   let { leftOut, isStopped = false } = checked
-  /** Adds the violations of further properties. Returns what that check has left out, unless its harm is accepted. */
+  /**
+   * Checks the history again with the `safe` settings, and adds the violations of further properties, or of `only` that
+   * one, with this cause. Returns what that check has left out, unless the user has accepted the loss.
+   */
   function add(cause: Cause, safe: KafkaSettings, only?: string): HistoryCheckResult["leftOut"] | undefined {
     const result = recheck(safe)
     const known = new Set(findings.map(({ property }) => property))
@@ -35,6 +39,7 @@ export function findKafkaCauses(
   const clean = { ...settings, uncleanElection: false }
   if (settings.uncleanElection)
     leftOut = add({ kind: "weak-setting", loss: "automaticUncleanElections" }, clean) ?? leftOut
+  // `trustsWeakAcks` makes the checker require that a record with acks=1 stays, like one with acks=all.
   const weakAcks = checked.hasWeakAcks && findWeakSetting({ ...settings, acks: 1 })
   if (weakAcks) leftOut = add(weakAcks, { ...clean, trustsWeakAcks: true }) ?? leftOut
   if (settings.retries) {
@@ -58,6 +63,8 @@ function explainLosses(
   const loss = accepted.find((name) => name === "lostDisks" || name === "lostTails")
   const cause: Cause | undefined = findWeakSetting(settings) ?? (loss && { kind: "beyond-guarantee", loss, bound })
   if (!cause) return findings.map((one) => (isLoss(one) ? { ...one, guarantee: describeGuarantee(settings) } : one))
+  // With `uncleanElection`, the checker allows any loss. So a property that is still violated then does not follow from the
+  // loss.
   const despiteLosses = new Set(recheck({ ...settings, uncleanElection: true }).findings.map((one) => one.property))
   return findings.map((one) => (isLoss(one) || !despiteLosses.has(one.property) ? { ...one, cause } : one))
 }

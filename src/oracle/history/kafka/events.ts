@@ -117,6 +117,7 @@ const committedResponse = common.extend({
 
 const plain = { request: common.extend({ transactionalId }), answer: common }
 
+/** The operations that the format got after its first release. The reader is more tolerant with these (`added`). */
 const addedOperations = {
   "delete-records": { request: deleteRecordsRequest, answer: common },
   begin: plain,
@@ -174,6 +175,9 @@ type Topic = NonNullable<z.infer<typeof metadataResponse>["topics"]>[number]
 /** An event with the fields of its operation; those of others are absent. */
 export type KafkaEvent = HistoryEvent & Partial<Fields>
 
-/** What a request to produce sends. Beside a `value`, `values` is a field of the recorder's own. */
+/**
+ * The values that a produce request sends. If it has a `value`, then `values` is ignored, because a recorder may use
+ * that name for something else.
+ */
 export const valuesOf = ({ value, values = [] }: KafkaEvent): readonly string[] =>
   value === undefined ? values : [value]

@@ -33,6 +33,7 @@ export function partitionObserver(
       for (const [log, entries] of state.logs.entries())
         for (let offset = rules.uncleanElection ? 0 : entries.length; offset <= entries.length; offset += 1) {
           if (!needsMore(line, entries.slice(0, offset), rules)) continue
+          // The id null fills an offset that no request of the history explains: a gap, or a record of another producer.
           for (const id of [...state.sent.map((one) => one.id), null])
             if (offset < offsetsMax || (id !== null && !isWritten(state, id)))
               yield { action: "Write", choice: { id, log, offset } }
@@ -46,6 +47,7 @@ const only = (action: string, choice: unknown = null): readonly Step[] => [{ act
 function requestToSteps(line: KafkaLine, partition: string): readonly Step[] | undefined {
   const { event } = line
   if (event.f === "end") return only("End")
+  // The choice is the change in the number of requested deletions: 1 for a request, and -1 for its rejection.
   if (deletes(event, partition)) return only("RequestDeletion", 1)
   if (event.partition !== partition) return undefined
   if (event.f === "produce") return only("Produce", toProduce(line))

@@ -11,6 +11,8 @@ export type RecordedWriteOutcome = "written" | "not written" | "unknown"
 /** An error that is not known says nothing, even where the history calls it `fail`. */
 export function classifyWrite({ event, request }: HistoryLine<KafkaEvent>): RecordedWriteOutcome {
   if (event.type === "ok") return "written"
+  // `refused` means that the request had no effect, `duplicate` that the log already has the batch, and `moved` that the
+  // server is not the leader, controller or coordinator.
   const meaning = event.error ? classifyError(event.error) : "refused"
   if (meaning === "duplicate") return "written"
   const isRefused = meaning === "refused" || (meaning === "moved" && isAnsweredAtOnce(request?.event))

@@ -28,7 +28,7 @@ type Data = Readonly<Record<string, unknown>>
 
 const isLabel = (data: unknown): boolean => typeof data === "string" || Number.isSafeInteger(data)
 
-/** The kind of the usual event, for which the schema would take as long as all the judging. */
+/** Reads the kind of a usual event without the schema, which would take as long as all the checking. Undefined for any other event. */
 function readPlainKind(data: unknown): Kind | undefined {
   const { process, type, f, op } = (data ?? {}) as Data
   if (type !== "invoke" && type !== "ok") return undefined
@@ -135,7 +135,10 @@ export function newEventReader<E extends HistoryEvent>(
     return []
   }
 
-  /** For recorders that write one line for an operation. A version is that of the response. */
+  /**
+   * For recorders that write one line for an operation: the line is read once as the request, and once as its response.
+   * Its `version` and `error` belong to the response only.
+   */
   function readWholeOperation(data: Data, given: Kind, number: number): readonly HistoryLine<E>[] {
     const { process, f, op } = given
     const refuse = (): never => {

@@ -45,7 +45,10 @@ export function* readEventSequence(
   }
 }
 
-/** A missing bracket makes all later events a part of one. That must not pass for a file that was cut off. */
+/**
+ * Returns the line of an event that was cut off. It throws if a later line begins another event, because a missing
+ * bracket makes all later events a part of this one, and that must not pass for a file that was cut off.
+ */
 function cutLine(rest: string, line: number): number {
   if (/\n[{#]/.test(rest)) throw new HistorySyntaxError("a bracket or a string is not closed")
   return line

@@ -13,11 +13,14 @@ export interface FieldReader {
   /** Fails with BAD_HISTORY where the event does not fit. */
   strictly<T>(schema: z.ZodType<T>, data: unknown, number: number): T
   /**
-   * The same, but an added field that does not fit is dropped, and an added operation `f` that does not fit gives nothing.
-   * `refuse` can phrase the refusal.
+   * Validates like `strictly`, but drops an added field that does not fit, and returns undefined for an added operation
+   * `f` that does not fit. `refuse` can throw another error in place of the usual one.
    */
   tolerantly(schema: z.ZodType, data: unknown, number: number, f: string, unit: Unit, refuse?: () => never): unknown
-  /** The first line that was left out in whole or in part. None counts in an older history, which has no added operation that fits. */
+  /**
+   * The first line that was left out in whole or in part, or Infinity. It is always Infinity if no added operation fits
+   * its schema, because the history is then an older one, in which those names mean something else.
+   */
   firstMisfit(): number
 }
 

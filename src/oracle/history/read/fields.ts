@@ -31,7 +31,8 @@ function createParser(schema: z.ZodType): Parser {
     let data = coerce(given)
     let parsed = compiled.safeParse(data, stopAtFirstError)
     if (!parsed.success && isRecord(given) && given.value === null) {
-      // A request that needs a value may send null, as a tombstone does.
+      // The correction has dropped `null` as not recorded. But a request that needs a value may send null, as a tombstone
+      // does.
       data = { ...(data as object), value: null }
       parsed = compiled.safeParse(data, stopAtFirstError)
     }

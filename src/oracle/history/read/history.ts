@@ -59,7 +59,7 @@ export type HistoryHeader = z.infer<typeof headerSchema>
 export const historyOf = (events: Iterable<unknown>, name = "history"): History =>
   historyOfLines(name, cacheIterable(events))
 
-/** The same for lines that can be read again, instead of being kept. */
+/** A history of lines that `lines` can read again from the start, so that they need not be kept in memory. */
 export const historyOfLines = (name: string, lines: () => Iterable<unknown>): History =>
   historyWithEnd(name, (onCutOff, isWanted) => readEventLines(lines(), name, onCutOff, isWanted))
 

@@ -32,7 +32,10 @@ export function parseLine(line: string): unknown {
 export const isUnclosed = (line: string): boolean =>
   /^\s*[{["]/.test(line) && findEnd(line, json.skip(line, 0)) === undefined
 
-/** A whole number that JavaScript may round. Times are only for people, and in nanoseconds they are all this long. */
+/**
+ * A whole number that JavaScript may round. The field `time` is exempt, because no check uses it, and times in
+ * nanoseconds are all this long.
+ */
 const longNumber = /(?<!"time")[:,[]\s*-?\d{16}/
 const textOrLongNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|(?<![\d.eE+-])-?[1-9]\d{15,}(?![\d.eE])/g
 

@@ -24,6 +24,7 @@ const ofType = (shapes: readonly SchemaShape[], ...types: readonly string[]): re
 /** For a place where any of these shapes may stand. */
 function buildCoercion(alternatives: readonly SchemaShape[], isOptional: boolean): Coercion {
   const shapes = alternatives.flatMap(branchesOf)
+  // A shape without a type accepts any value. It keeps `null` only where the field is required.
   const takesNull = ofType(shapes, "null").length > 0 || (!isOptional && shapes.some(({ type }) => type === undefined))
   const inText = buildTextCoercion(shapes)
   const inList = buildListCoercion(ofType(shapes, "array"))
@@ -37,6 +38,7 @@ function buildCoercion(alternatives: readonly SchemaShape[], isOptional: boolean
   }
 }
 
+/** Turns a text of digits into a number, unless one of the shapes accepts that text as it is. Undefined if no text needs that. */
 function buildTextCoercion(shapes: readonly SchemaShape[]): ((text: string) => unknown) | undefined {
   const texts = ofType(shapes, "string")
   const takesAnyText = texts.some((one) => one.pattern === undefined && one.enum === undefined)

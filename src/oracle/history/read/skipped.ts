@@ -54,7 +54,10 @@ const indeterminateErrors =
 export const outcomeOf = ({ type, error }: Pick<HistoryEvent, "type" | "error">): HistoryEvent["type"] =>
   type === "fail" && error !== undefined && indeterminateErrors.test(error) ? "info" : type
 
-/** The first words of operations that change no data and return none. Every checker allows for a new leader. */
+/**
+ * The first words of operations that change no data and return none. An election or a reassignment is harmless, because
+ * every checker allows for a new leader at any time.
+ */
 const harmless = /^(describe|debug|stats?|status|ping|health|version|sleep|quorum|elect|reassign|heartbeat|flush)$/
 const reading = /^(get|read|list|scan|range|count|contains|exists|query|select)$/
 
@@ -74,7 +77,11 @@ export function listScalars(data: unknown): readonly string[] {
   return data === null || data === undefined ? [] : [String(data)]
 }
 
-/** If a request names what it is about, any of its own fields may name more, as in a move from one key to another. */
+/**
+ * What a request may concern. If it names a key, path, partition or topic, these are all strings and numbers in its own
+ * fields, because any field may name another one, as in a move from one key to another. Otherwise it may concern
+ * anything.
+ */
 export function findTargets(request: Readonly<Record<string, unknown>>): SkippedOperation["targets"] {
   const { process: _process, type: _type, f: _f, op: _op, index: _index, time: _time, value: _value, ...own } = request
   const isScoped = ["key", "path", "partition", "topic"].some((name) => listScalars(own[name]).length > 0)

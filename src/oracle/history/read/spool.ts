@@ -11,6 +11,7 @@ import { cacheIterable } from "./cache-iterable.ts"
 /** More than this goes to a temporary file. */
 const memoryBytes = 2 ** 24
 
+/** Closes a temporary file once nothing can read it any more. */
 const unusedFiles = new FinalizationRegistry<number>(closeSync)
 
 /** Keeps what a pipe gives, so that it can be read several times. */
@@ -37,7 +38,7 @@ function copyOf(bytes: Uint8Array): () => Uint8Array {
   return () => copy
 }
 
-/** The file has no name, so it goes away with the process. */
+/** The file is deleted as soon as it is open, so its space is freed when the process ends. */
 function newFileStore(): (bytes: Uint8Array) => () => Uint8Array {
   const folder = mkdtempSync(join(tmpdir(), "quorate-"))
   const file = { descriptor: openSync(join(folder, "history"), "a+"), size: 0 }

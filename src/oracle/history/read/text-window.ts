@@ -10,7 +10,10 @@ export interface TextWindow {
   used: number
 }
 
-/** From this length on, a rest is doubled before it is read again. So a long event takes linear time. */
+/**
+ * If the unread rest is this long, the window must grow to twice its length before the parser tries again. So a long
+ * event takes linear time.
+ */
 const longRest = 2 ** 16
 
 /** Moves a window over a text. Each one begins with the rest of the one before. */

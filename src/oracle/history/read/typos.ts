@@ -11,7 +11,10 @@ type Data = Readonly<Record<string, unknown>>
 
 const sorted = (word: string): string => [...word].sort().join("")
 
-/** Stricter than a suggestion, because a recorder may have names of its own: one wrong letter, or two that are swapped. */
+/**
+ * Stricter than a suggestion, because a recorder may have names of its own. It allows one wrong letter, or two if they
+ * are swapped or the name is long, and none in a name of fewer than four letters.
+ */
 function findIntendedName(name: string, known: readonly string[]): string | undefined {
   const word = normaliseName(name)
   return known.find((one) => {

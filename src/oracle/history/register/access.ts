@@ -25,7 +25,7 @@ export interface RegisterHistory {
   readonly all: readonly RegisterAccess[]
 }
 
-/** The response of an access that has none. V8 would allocate each line number if this were Infinity. */
+/** The `answer` of an access without a response. It is not Infinity, because V8 would then allocate each line number as a float. */
 export const never = 2 ** 30 - 1
 
 /** The same access, if it may or may not have taken effect. Unlike a spread, this keeps the one shape that the search is compiled for. */

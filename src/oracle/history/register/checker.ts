@@ -34,11 +34,15 @@ export function newRegisterChecker(
   function isViolated(): boolean {
     nextCheck *= earlyChecks.growth
     const { findings, undecided } = checkRegisters(registers, initial, shouldStop, skipped())
+    // An early check that cannot decide is not repeated.
     if (undecided.length > 0) nextCheck = never
     return findings.length > 0
   }
 
-  /** A response that is impossible only if the skipped operations did nothing names the last of them. */
+  /**
+   * Checks first as if the skipped operations could have done anything. If that finds nothing, it checks as if they had
+   * done nothing. A response that is impossible only then names the last of them as `explainedBy`.
+   */
   function checkAll(): ReturnType<typeof checkRegisters> {
     const all = skipped()
     const certain = checkRegisters(registers, initial, shouldStop, all)
@@ -74,7 +78,9 @@ export function newRegisterChecker(
     const outcome = outcomeOf(event)
     const isRead = access.to === undefined
     open.delete(access.request)
+    // `outcomeOf` turns a `fail` with a timeout or a lost connection into `info`.
     if (!isRead && outcome !== event.type) indeterminateWrites += 1
+    // Such a response says nothing, so the access stays as if it had none.
     if (outcome === "info" || (isRead && (outcome === "fail" || event.value === undefined))) return
     access.answer = number
     access.error = event.error

@@ -58,7 +58,9 @@ export function findConflict(
  */
 function linesToTry({ prepared, furthest, options }: LinearizationProgress): readonly (readonly number[])[] {
   const missing = prepared.moments[furthest.at]?.access.from
+  // Only the pools that the search limits to their size (`isCounted`) can run out.
   const counted = listUses(furthest.used).filter(({ pool }) => options.isCounted(pool))
+  // Each list contains the one before it, so a list of the same length is a duplicate.
   return [[], counted.filter(({ pool }) => pool[0].to === missing), counted]
     .filter((uses, at, all) => uses.length !== all[at - 1]?.length)
     .map((uses) => uses.map(({ line }) => line))

@@ -18,8 +18,9 @@ export interface LinearizabilityVerdict extends LinearizationProgress {
 }
 
 /**
- * Counting unanswered writes multiplies the states, and most histories have enough of them. So the first search counts none.
- * If its order uses too many writes of a value, the next search counts the writes of that value.
+ * A write without a response can take effect only once. But counting their uses multiplies the states, and most
+ * histories have enough of them, so the first search treats each pool as unlimited. If its order uses too many writes of
+ * a value, the next search counts the writes of that value.
  */
 export function decide(history: RegisterHistory, shouldStop: () => boolean): LinearizabilityVerdict {
   const prepared = prepareHistory(history)

@@ -87,6 +87,8 @@ function findReadableValues({ prepared, furthest, options }: LinearizationProgre
   const read = answer.access
   const asked = prepared.moments.findLastIndex(({ access, isResponse }) => access === read && !isResponse)
   const path = pathSince(asked - momentsMax, furthest)
+  // `held` has the values of the best order while the read was open. Each of the `others` needs a short search from `start`,
+  // with the read changed to return it.
   const held = new Set(path.filter(({ at }) => at > asked).map(({ value }) => value))
   const start = path.at(-1)?.previous
   const moments = prepared.moments.slice(0, furthest.at + 1)

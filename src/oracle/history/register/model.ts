@@ -27,7 +27,7 @@ export interface VisibleRegister {
   readonly reads: readonly OpenRead[]
 }
 
-/** A register that clients read, write, and compare and set. A history brings the requests. */
+/** A register that clients read, write, and compare and set. The lines of a history supply the requests. */
 export function visibleRegister(initial?: string): Model<VisibleRegister> {
   /** An action that is possible where `next` finds a state. */
   const step = <C>(
@@ -100,7 +100,7 @@ function hasRead(
   return read.seen.includes(null) ? startedWith({ ...state, reads }, value) : undefined
 }
 
-/** The same, now that the value at the start is known. */
+/** The value and the reads once the value at the start is known: `start` takes the place of null. */
 const startedWith = (state: Visible<VisibleRegister>, start: string): Pick<VisibleRegister, "value" | "reads"> => ({
   value: state.value ?? start,
   reads: state.reads.map((read) => ({ ...read, seen: [...new Set(read.seen.map((value) => value ?? start))] })),

@@ -52,7 +52,10 @@ function splitAround(
   return { near, gaps }
 }
 
-/** Only the last write of a gap can be seen. So the first write of each value stands for all, if it needs no other value. */
+/**
+ * No kept read lies within a gap, so only the last of its writes can be seen. One write for each value is therefore
+ * enough: the first, made optional and unconditional. The list is reversed so that the first one stays in the map.
+ */
 function mergeGap(gap: readonly RegisterAccess[]): readonly RegisterAccess[] {
   const firsts = new Map(gap.toReversed().map((one) => [one.to, one]))
   return [...firsts.values()].map((one) => asPossible(one, { from: undefined }))

@@ -4,7 +4,7 @@
 import { isReading, type SkippedOperation } from "../read/skipped.ts"
 import { asPossible, never, type RegisterHistory, truncateAt } from "./access.ts"
 
-/** The skipped operations that may have changed a register. */
+/** The skipped operations that may have changed a register. The part "register" is the only register of a history without keys. */
 export const selectSkipped = (skipped: readonly SkippedOperation[], part: string): readonly SkippedOperation[] =>
   skipped.filter((one) => !isReading(one) && (part === "register" || (one.targets?.includes(part) ?? true)))
 

@@ -42,6 +42,7 @@ export function newZooKeeperChecker(
     const decision = decide(problem, shouldStop)
     const proofs = decision.kind === "violated" ? [decision.proof] : []
     return {
+      // The whole tree is one part, named "/", and an empty history has none.
       parts: Math.min(lines.length, 1),
       findings: proofs.map((proof) => {
         const finding = { line: proof.line, explain: () => explainViolation(problem, proof) }

@@ -72,6 +72,7 @@ const meanings: ReadonlyMap<string, ZooKeeperErrorClass> = new Map(
 /** Undefined for an error that no known client gives. */
 export function classifyError(error: string): ZooKeeperErrorClass | undefined {
   for (const name of splitNames(error)) {
+    // The second lookup drops the prefix of the C client or of Go, as in `ZNONODE` and `ErrNoNode`.
     const meaning = meanings.get(normalize(name)) ?? meanings.get(normalize(name.replace(/^(z|Err)/i, "")))
     if (meaning !== undefined) return meaning
   }

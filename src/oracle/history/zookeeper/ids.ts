@@ -57,17 +57,24 @@ function parseBits(given: Given, areDigitsHex = false): bigint | undefined {
   return BigInt.asUintN(64, sign === "-" ? -size : size)
 }
 
-/** A session is hexadecimal if only then it equals one of the others. */
+/**
+ * Reads a session id. Text of digits counts as hexadecimal if only that reading equals one of `others`, which are the
+ * owners of nodes for a session, and the sessions for an owner.
+ */
 function sessionReader(others: ReadonlySet<Given>): ZooKeeperIdReader["session"] {
   const known = new Set([...others].map((other) => parseBits(other)))
   return (given) => parseBits(given, !known.has(parseBits(given)) && known.has(parseBits(given, true)))?.toString()
 }
 
-/** From this epoch on, a JavaScript number cannot hold every zxid. Such epochs get the next free numbers instead. */
+/**
+ * From this epoch on, a JavaScript number cannot hold every zxid. So the larger epochs of a history are renumbered from
+ * here, in their order.
+ */
 const epochsMax = 2 ** 20
 
 function zxidReader(all: readonly Given[]): ZooKeeperIdReader["zxid"] {
-  // An epoch counts its changes from 0, so the right reading has the smaller counts.
+  // The lowest 32 bits of a zxid count the changes of its epoch from 0, so the right reading of the digits gives the smaller
+  // counts.
   const digits = all.filter(isDigits)
   const counts = (isHex: boolean) =>
     digits.reduce((sum, one) => sum + BigInt.asUintN(32, parseBits(one, isHex) ?? 0n), 0n)

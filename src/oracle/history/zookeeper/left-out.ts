@@ -52,6 +52,7 @@ function noteErrors(lines: Lines): readonly LeftOut[] {
   ]
 }
 
+/** The notifications before the first read that records whether it sets a watch. */
 function noteEvents(lines: Lines): readonly LeftOut[] {
   const first = lines.findIndex(({ event }) => event.type === "invoke" && event.watch !== undefined)
   const { length } = lines.slice(0, first === -1 ? undefined : first).filter(({ event }) => event.f === "watch")
@@ -89,7 +90,7 @@ function noteOwners(lines: Lines): readonly LeftOut[] {
   )
 }
 
-/** Reads that should have shown, after every fault, what is left. */
+/** The nodes whose final reads got neither data nor NoNode. */
 function noteLastReads(lines: Lines): readonly LeftOut[] {
   const open = new Set<string | undefined>()
   for (const { event, request } of lines) if (request === undefined && event.final === true) open.add(event.path)

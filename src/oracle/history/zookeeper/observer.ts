@@ -16,10 +16,13 @@ import { readNotification, readResponse } from "./responses.ts"
 
 /** How the lines of a history are steps of the visible model. */
 export function zooKeeperObserver(ids: ZooKeeperIdReader): Observer<VisibleZooKeeper, HistoryLine<ZooKeeperEvent>> {
-  /** The responses of the last lines, which are needed once for each possible state. */
+  /** Caches the parsed response of each line, because it is needed once for each possible state. */
   const responses = new WeakMap<ZooKeeperEvent, ReceivedTreeResponse | undefined>()
 
-  /** Undefined where the line tells nothing about the request. */
+  /**
+   * Undefined where the line tells nothing about the request. That includes a read with an error that says nothing about
+   * the tree (`other`).
+   */
   function receivedIn({ event, request }: HistoryLine<ZooKeeperEvent>): ReceivedTreeResponse | undefined {
     if (request !== undefined && !responses.has(event)) {
       const sent = sentBy(request)

@@ -23,6 +23,7 @@ export function findExplaining(
     .filter((text) => text.startsWith("/"))
   const concerns = ({ targets }: SkippedOperation): boolean =>
     paths.length === 0 || (targets?.some((target) => paths.some((path) => areRelated(path, target))) ?? true)
-  // A read can set a watch.
+  // A skipped read changes no node, but may have set a watch. So it can explain only a violation of the property about
+  // watches.
   return earlier.findLast((one) => concerns(one) && (!isReading(one) || rule?.name === "watches-fire-once-and-first"))
 }

@@ -27,6 +27,7 @@ export function acknowledge(
   if (offset === undefined) return
   const log = durableLog(cluster, partition)
   const violation = log && findContradiction(partition, batch, offset, by)
+  // The batch gets no entries, so its offset is only remembered as `claimed`.
   if (log === undefined || violation !== undefined) {
     if (violation === undefined) checkLength(cluster, partition, offset + batch.values.length, by)
     else cluster.violations.add(violation)
@@ -83,6 +84,7 @@ export function newOrderViolation(
   by: OperationLines,
   allowed?: string,
 ): KafkaViolation {
+  // A mark is either an entry, which may have a batch, or a high watermark, which has none.
   const earlier = (after as Partial<ObservedRecord>).batch
   return {
     property: "records-keep-their-order",

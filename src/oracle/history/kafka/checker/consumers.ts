@@ -30,7 +30,7 @@ interface AssignmentEvent {
 /** A partition that a consumer has. */
 interface HeldPartition {
   position: ReaderPosition | undefined
-  /** Until the consumer has a position. */
+  /** The notice that assigned the partition. It tells where the consumer may begin, so it matters only until there is a position. */
   given: AssignmentEvent | undefined
   readonly group?: string | undefined
 }
@@ -61,9 +61,12 @@ export interface ConsumerStart extends ObservedRead {
   readonly partition: PartitionHistory
   readonly offset: number
   readonly given: HeldPartition["given"]
-  /** No consumer can have committed more than this, since none had come further. Unknown where lines may be late. */
+  /**
+   * The furthest offset that any consumer had come to, so that no commit can be higher. Undefined if the order of the
+   * lines does not show it.
+   */
   readonly reached: number | undefined
-  /** Its group had an offset, so `reset` does not matter. */
+  /** Set by rules/members.ts if its group had a committed offset, so that `reset` does not matter. */
   isJudged?: true
 }
 
@@ -80,8 +83,9 @@ export function newConsumerTracker(cluster: KafkaCheckerState) {
   const generations = new Map<string | undefined, { readonly generation: number; readonly line: number }[]>()
   const closed: ConsumerStop[] = []
   const starts: ConsumerStart[] = []
-  /** By the line of the request: the last polls that have brought nothing, and the transactions that polls precede. */
+  /** By the line of the request: the final polls that have brought nothing so far. */
   const emptyPolls = new Map<number, LastPoll>()
+  /** By the line of a poll with `beforeCommit`: the open transaction whose commit came after that poll. */
   const preceded = new Map<number, ObservedTransaction>()
 
   /** By partition and group: the offset after the last record that a member has got. */
@@ -94,6 +98,7 @@ export function newConsumerTracker(cluster: KafkaCheckerState) {
   const stopsOf = ({ held, idle }: Consumer): readonly ConsumerStop[] =>
     idle === undefined ? [] : [...held].map(([partition, one]) => ({ ...one, ...idle, partition }))
 
+  /** Notes a generation, and returns the first line that showed this generation or a higher one. */
   function formedAt(group: string | undefined, generation: number | undefined, line: number): number {
     if (generation === undefined || generation < 0) return line
     const rises = cached(generations, group, () => [])
@@ -137,6 +142,7 @@ export function newConsumerTracker(cluster: KafkaCheckerState) {
     const [offset] = records[0] as ShownRecord
     const [last] = records.at(-1) as ShownRecord
     if (held?.position === undefined) {
+      // `jumpedTo` is the highest offset to which a seek or a lost poll may have moved a consumer.
       const reached = Math.max((partition.polledTo?.offset ?? -1) + 1, partition.jumpedTo)
       starts.push({ ...read, partition, offset, given: held?.given, reached: isPrompt && held ? reached : undefined })
     }

@@ -35,7 +35,10 @@ export interface ObservedBatch {
   likeness: "alike" | "surplus" | undefined
   /** Whether it was acknowledged at all. */
   isWritten: boolean
-  /** Whether it was acknowledged with acks=all: yes, or in case its transaction commits. */
+  /**
+   * `given` if it was acknowledged with acks=all, and `if committed` if that acknowledgement counts only once its
+   * transaction commits.
+   */
   durability: "given" | "if committed" | undefined
   /** The offset from a response that did not put the batch into the log, such as one with acks=1. */
   claimed: number | undefined
@@ -62,7 +65,7 @@ export interface DurableOffset {
 /** A record at its offset. */
 export interface ObservedRecord extends DurableOffset {
   readonly value: string
-  /** The batch that it comes from, and its place in that. Unknown where several unanswered requests have this value. */
+  /** The batch that it comes from, and its index in that. Unknown where several unanswered requests have this value. */
   batch: ObservedBatch | undefined
   index: number
   /** The first read that showed it, and the first with read_committed. */
@@ -115,7 +118,7 @@ export interface ObservedTransaction {
   readonly instance: ObservedProducerInstance | undefined
   readonly begin: OperationLines
   readonly batches: ObservedBatch[]
-  /** What it read before its commit, where the lines do not show that. */
+  /** The polls that came before its commit, although the order of the lines does not show that (`beforeCommit`). */
   readonly reads: { readonly part: string; readonly by: OperationLines; readonly entries: readonly ObservedRecord[] }[]
   /** An acknowledged request that wrote something in it. */
   written: OperationLines | undefined
@@ -133,6 +136,7 @@ export interface ObservedProducerInstance {
   readonly by: OperationLines
 }
 
+/** A transaction whose commit was never sent counts as aborted. */
 export const isAborted = ({ outcome, commit }: ObservedTransaction): boolean =>
   outcome?.is === "aborted" || commit === undefined
 

@@ -58,7 +58,8 @@ export function newGroupTracker(cluster: KafkaCheckerState) {
         isAcknowledged: false,
       }
       commits.push(commit)
-      // Without its transaction, nobody knows whether an offset takes effect.
+      // If the transaction of a `send-offsets` is unknown, nobody knows whether the offset takes effect, so its response is
+      // ignored.
       if (event.f === "commit-offsets" || transaction !== undefined) waiting.set(number, commit)
     },
     onCommitResponse({ type }: KafkaEvent, by: OperationLines): void {

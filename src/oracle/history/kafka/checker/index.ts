@@ -72,6 +72,7 @@ export function newKafkaChecker(
     else if (f === "delete-topic") deletionsOf(cluster, event.topic as string).push([number])
     else if (f === "delete-records") {
       const partition = partitionOf(cluster, event.partition as string)
+      // A request without an offset deletes up to the end of the log, for which the number of sent records stands.
       partition.start = Math.max(partition.start, event.offset ?? partition.sent)
     }
   }
@@ -79,6 +80,7 @@ export function newKafkaChecker(
   function onResponse(line: HistoryLine<KafkaEvent>, request: KafkaEvent, by: OperationLines): void {
     const { event } = line
     const { f } = request
+    // `isUnreached` stays true until a success shows that a server has done some work.
     if (isUnreached && event.type === "ok") isUnreached = showNothing.includes(f) || event.ifCommitted === true
     if (event.type === "fail" && event.error !== undefined && !isKnownError(event.error))
       notes.unknownError(event.error)
@@ -138,6 +140,7 @@ export function newKafkaChecker(
         isUnread: hasWritten && !hasRead,
         hasWeakAcks,
         isStopped: isChecked !== true,
+        // If there is a violation, the report lists only the notes about a damaged history.
         leftOut: notes.leftOut().filter(({ isDoubt }) => isDoubt === true || findings.length === 0),
         witness: () => [...cluster.partitions.values()].map((one) => ({ part: one.name, lines: formatWitness(one) })),
       }

@@ -9,7 +9,8 @@ export function newLeaderTracker(cluster: KafkaCheckerState): (response: KafkaEv
     for (const { name, partitions } of topics)
       for (const { partition: index, leader = -1, epoch = -1 } of partitions) {
         const { name: part, deletions } = partitionOf(cluster, `${name}-${index}`)
-        // Of a topic that was created again, nobody knows which one a broker means.
+        // After a request to delete the topic, it may have been created again, and nobody knows which of the two a broker
+        // means.
         if (leader < 0 || epoch < 0 || deletions.length > 0) continue
         const known = named.get(`${part} ${epoch}`)
         if (known === undefined) named.set(`${part} ${epoch}`, { leader, by })

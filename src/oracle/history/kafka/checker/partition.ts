@@ -29,8 +29,9 @@ export interface PartitionHistory {
   placed: number
   readonly log: ObservedLog
   readonly deletions: readonly OperationLines[]
-  /** Whether a response came after a request to delete the topic, and the final reads among those answers. */
+  /** Whether a response came after a request to delete the topic. */
   mayBeDeleted: boolean
+  /** The final reads that are in no durable log, as after such a request. `from` is the offset that each asked for. */
   readonly lateFinals: {
     readonly from: number
     readonly by: OperationLines
@@ -80,6 +81,7 @@ export function deletionsOf({ deletions }: KafkaCheckerState, topic: string): Op
   return cached(deletions, topic, () => [])
 }
 
+/** Removes a refused request from the deletions. Any other request gets the line of its response. */
 export function onDeletionResponse(
   cluster: KafkaCheckerState,
   topic: string,

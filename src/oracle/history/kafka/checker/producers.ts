@@ -36,12 +36,17 @@ export function newProducerTracker(cluster: KafkaCheckerState): ProducerTracker 
       return addBatch(partition, line, { transaction, mayRepeat: cluster.settings.retries })
     const key = `${partition.name} ${producer?.id} ${producer?.epoch} ${sequence}`
     const known = numbered.get(key)
+    // `first` is an earlier batch with the same numbers that may have been written. The request repeats it if it has the
+    // same values.
     const first = known === undefined || isRefused(known) ? undefined : known
     const repeated = first !== undefined && hasValues(first, valuesOf(line.event)) ? first : undefined
-    // A new topic of the same name knows no producers.
+    // A topic that was deleted and created again knows no producers. So after a deletion, a retry may be written as a new
+    // batch.
     const deletion = first && partition.deletions.findLast(([number]) => number > first.sentAt)
     if (repeated !== undefined && deletion === undefined) return repeated
     const batch = addBatch(partition, line, { transaction, mayRepeat: false }, repeated)
+    // The batch takes over the key if the key is free, or if the deletion has its response. Otherwise a broker may take the
+    // one batch for the other.
     if ((first === undefined && !reused.has(key)) || deletion?.[1] !== undefined) numbered.set(key, batch)
     else {
       confused.add(first ?? batch).add(batch)
@@ -88,7 +93,10 @@ export function newProducerTracker(cluster: KafkaCheckerState): ProducerTracker 
 const hasValues = ({ values }: ObservedBatch, others: readonly string[]): boolean =>
   values.length === others.length && values.every((value, index) => value === others[index])
 
-/** A new batch. If it repeats one, it may lie wherever that can. */
+/**
+ * Adds a new batch. If it repeats an earlier one after a deletion, it gets that batch's `sentAt` and no lowest offset,
+ * so that it may lie wherever that batch can.
+ */
 function addBatch(
   partition: PartitionHistory,
   { number, event }: HistoryLine<KafkaEvent>,

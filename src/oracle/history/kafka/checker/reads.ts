@@ -86,6 +86,10 @@ export function recordRead(
   return entries
 }
 
+/**
+ * Notes the offsets that a reader has passed over. They are also evidence of a gap, unless the reader sought the start
+ * of the log, or `delete-records` may have removed them.
+ */
 function recordSkip(
   partition: PartitionHistory,
   log: ObservedLog | undefined,

@@ -27,7 +27,7 @@ interface Producer {
   readonly id: string | undefined
   instance?: ObservedProducerInstance
   open?: ObservedTransaction | undefined
-  /** Its commit or abort may be sent again. */
+  /** Its last transaction. It is kept after its end, because the commit or abort may be sent again. */
   latest?: ObservedTransaction
 }
 
@@ -46,7 +46,10 @@ export function newTransactionTracker(notes: CoverageNotes): TransactionTracker 
   const ending = new Map<number, ObservedTransaction>()
   let withoutBegin = 0
 
-  /** An instance that asked after this one had its response. Of two that asked at once, either may be the later one. */
+  /**
+   * An instance of the same id whose `init-producer` was sent after this one had its response. Of two that were
+   * initialised concurrently, either may be the later one.
+   */
   function successorOf({ id, by }: ObservedProducerInstance): ObservedProducerInstance | undefined {
     const other = newest.get(id)
     return other !== undefined && other.by[0] > endOf(by) ? other : undefined
@@ -125,6 +128,7 @@ export function newTransactionTracker(notes: CoverageNotes): TransactionTracker 
       unended.delete(transaction)
       if (event.f !== "commit") return
       const wasGuessed = guessed.delete(transaction)
+      // The first commit counts, unless `endsUnknown` had only guessed it.
       if (transaction.commit !== undefined && !wasGuessed) return
       transaction.commit = [number]
       transaction.successor = transaction.instance && successorOf(transaction.instance)

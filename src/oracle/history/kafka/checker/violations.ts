@@ -53,7 +53,10 @@ const lineOf = ({ matters }: KafkaViolation): number =>
 
 const names = Object.keys(properties)
 
-/** Of two violations by one response, a record that nobody sent comes first: it explains the other. */
+/**
+ * Orders the violations that one response shows, by the order of the properties. But a record that nobody sent, which
+ * has only the read as evidence, comes first, because it explains the others.
+ */
 const rankOf = ({ property, matters }: KafkaViolation): number =>
   property === "consumers-read-what-was-sent" && matters.length === 1 ? -1 : names.indexOf(property)
 
@@ -67,7 +70,7 @@ export function createFindings(
   trustsWeakAcks = false,
 ): readonly ImpossibleResponse[] {
   const unknown = skipped()
-  // A violation that no skipped operation explains takes the place of an earlier one.
+  // Of each kind, the earliest violation that no skipped operation may explain is reported, or else the earliest of all.
   const sorted = [...groupBy(violations.all().toSorted(compareViolations), kindOf).values()]
     .map((same) => same.find((one) => !findExplaining(unknown, one)) ?? same[0])
     .sort(compareViolations)

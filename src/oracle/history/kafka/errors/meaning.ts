@@ -31,7 +31,7 @@ function parseCode(text: string): number | undefined {
   return code === undefined ? undefined : Number(code)
 }
 
-/** librdkafka numbers its own errors from -200 to -100. */
+/** librdkafka numbers its own errors from -200 to -100. They are `open`, which means that the request may have taken effect. */
 function classifyCode(code: number): KafkaErrorClass | undefined {
   return code >= -200 && code <= -100 ? "open" : patterns.find(({ codes }) => codes.includes(code))?.meaning
 }

@@ -13,7 +13,7 @@ import { write } from "./writing.ts"
 
 /**
  * A partition as its clients know it. There are no replicas, no ISR and no messages: only requests, and a log of committed
- * records. A history brings the choices of all steps.
+ * records. No action lists any choices, because the lines of a history supply them.
  */
 export function visiblePartition(rules: VisiblePartitionRules): Model<VisiblePartition> {
   const step = <C>(
@@ -26,6 +26,7 @@ export function visiblePartition(rules: VisiblePartitionRules): Model<VisiblePar
   return {
     name: "partition",
     initial: emptyPartition,
+    // A hint for the engine: each field of the state is compared as a whole.
     components: {
       sent: "one",
       logs: "one",

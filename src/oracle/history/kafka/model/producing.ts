@@ -3,7 +3,8 @@
 // write itself is a hidden step, in writing.ts.
 //
 // `numbers` are the id, epoch and sequence of an idempotent producer. An entry's `place` is its index in its batch.
-// `log` chooses one of the partition's logs, of which each topic deletion or unclean election adds one.
+// `log` chooses one of the partition's logs, of which each topic deletion or unclean election adds one. `changed` is the
+// log that was written since the last response, and the only one that may respond next (`respondingLog`).
 
 import { sameData, toCanonicalJson } from "../../../../engine/data.ts"
 import {
@@ -50,7 +51,10 @@ export function acknowledge(
   return { ...state, sent: state.sent.map((one) => (one === request ? known : one)), changed: null }
 }
 
-/** Not even a leader has more records than were sent. A resend adds none. */
+/**
+ * The greatest length that any log can have, which is the number of records that were sent. An idempotent producer's
+ * retry adds none.
+ */
 function longestLog({ sent }: VisiblePartition, rules: VisiblePartitionRules): number {
   if (rules.gaps || rules.otherProducers || sent.some((one) => isRetried(one, rules))) return Number.POSITIVE_INFINITY
   const batches = new Map(

@@ -38,6 +38,7 @@ export function read(
   if (before === undefined || before.length < lengthFor(fetched)) return undefined
   const after = mergeRead(before, fetched, rules)
   if (after === undefined) return undefined
+  // After a response, any log may be written or respond again, so `changed` is reset.
   const next = { ...state, logs: state.logs.with(log, after), changed: null }
   if (!fetched.isFinal || rules.uncleanElection) return next
   const end = Math.max(fetched.offset, ...fetched.records.map(([offset]) => offset + 1))
@@ -66,6 +67,10 @@ export function mergeRead(
 
 const isSorted = (numbers: readonly number[]): boolean => numbers.every((one, at) => one >= (numbers[at - 1] ?? one))
 
+/**
+ * The entry once a read has shown this record at its offset, or undefined if they differ. An entry without a value is an
+ * offset that no request of the history has written.
+ */
 function asRecord(
   entry: VisibleLogEntry,
   [, value, epoch]: ShownRecord,

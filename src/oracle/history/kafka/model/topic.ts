@@ -11,8 +11,9 @@ export function requestDeletion(state: VisiblePartition, change: 1 | -1): NextVi
 }
 
 /**
- * The topic is deleted and created again. Its new log knows no records and no producers. This does not exempt a loss that
- * final reads have already shown.
+ * The topic is deleted and created again. Its new log knows no records and no producers. A deletion does not excuse a
+ * loss that final reads have already shown, so `endHistory` checks those first. It cannot come between a write
+ * (`changed`) and the response that needed it.
  */
 export function deleteTopic(state: VisiblePartition, rules: VisiblePartitionRules): NextVisiblePartition {
   const { logs, changed, deletions } = state

@@ -33,6 +33,7 @@ export function write(
   const old = respondingLog(state, log)
   if (old === undefined) return undefined
   const isAtEnd = offset === old.length
+  // An unclean election can cut a log only at the start of a batch, where `place` is 0.
   if (!isAtEnd && !(rules.uncleanElection && state.changed === null && old[offset]?.place === 0)) return undefined
   const before = old.slice(0, offset)
   const entries = id === null ? unknownEntry(rules) : batchAfter(before, state, id, rules)

@@ -43,7 +43,7 @@ export class VisitedStates {
       const { from, to, request } = due[index] as RegisterAccess
       if (from !== undefined && to !== undefined) hash = mix(hash, request)
     }
-    // V8 stores a number of 31 bits without an allocation.
+    // The shift leaves 31 bits, which V8 stores without an allocation.
     return hash >> 1
   }
 
@@ -64,6 +64,7 @@ export class VisitedStates {
   }
 }
 
+/** One round of the FNV-1a hash. */
 const mix = (hash: number, number: number): number => Math.imul(hash ^ number, 16_777_619)
 
 /** Both lists are in the same order. */

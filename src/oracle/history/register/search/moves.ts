@@ -98,7 +98,10 @@ function isFirstChoice(access: RegisterAccess, { value, usable, isPreparing }: L
   return true
 }
 
-/** Of two equal accesses, the one with the earlier response goes first, unless only the other must find its value. */
+/**
+ * Whether `one` should take effect before `other`, an equal access. The one with the earlier response goes first, except
+ * where both are compare-and-sets and only `other` has certainly succeeded.
+ */
 const replaces = (one: RegisterAccess, other: RegisterAccess): boolean =>
   one.to === other.to &&
   one.from === other.from &&

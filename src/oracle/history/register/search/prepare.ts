@@ -56,7 +56,10 @@ function poolsOf(unanswered: readonly RegisterAccess[]): PreparedHistory["pools"
   return new Map([...pools].map(([to, byFrom]) => [to, [...byFrom.values()]]))
 }
 
-/** At the first certain answer, an unknown first value has been seen or overwritten. */
+/**
+ * An unknown first value has been seen or overwritten by the first response of a certain access. So only the values that
+ * accesses sent until then must find are worth trying.
+ */
 function listInitialValues(history: RegisterHistory): PreparedHistory["initials"] {
   if (history.initial !== undefined) return [history.initial]
   const first = listCertain(history)[0]?.answer ?? 0

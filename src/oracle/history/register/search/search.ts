@@ -133,6 +133,8 @@ export class LinearizationSearch {
     for (let index = 0; index < moves.length; index += 1) {
       const { pool, distance } = moves[index] as PoolMove
       const isLeft = hasEnough(pool, countUses(state.used, pool) + 1, moment.line)
+      // A rank counts in moments, and the queue takes the highest first. On a tie, a compare-and-set goes before a plain
+      // write.
       const rank = state.at - (isLeft ? detour : 4 * detour) - 4 * distance - (pool[0].from === undefined ? 1 : 0)
       if (isLeft || !this.#isCounted(pool)) this.#queue.add(rank, "apply", state, pool[0], pool)
     }

@@ -25,6 +25,7 @@ export const hasEnough = (pool: WritePool, count: number, line: number): boolean
   (pool[count - 1]?.request ?? line) < line
 
 export function countUses(used: UsedWrites | undefined, pool: WritePool): number {
+  // No use of a pool can be older than its first request, so the loop ends there.
   for (let one = used; one !== undefined && one.line > pool[0].request; one = one.earlier)
     if (one.pool === pool) return one.count
   return 0
@@ -48,6 +49,7 @@ export function usesNoMore(
   let surplus: Map<WritePool, number> | undefined
   let mine = one
   let theirs = other
+  // Both lists are walked back to their common start, always in the longer one.
   while (mine !== theirs) {
     const isMine = mine !== undefined && mine.total >= (theirs?.total ?? 0)
     const { pool, earlier } = (isMine ? mine : theirs) as UsedWrites

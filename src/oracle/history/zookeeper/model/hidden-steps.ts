@@ -45,7 +45,7 @@ export function listHiddenBeforeResponse(state: VisibleZooKeeper, received: Rece
   const preconditions = answer.error === undefined ? [] : [...listRejectionCauses(state, request, answer)].flat()
   const at = { clock: since, also: [] }
   if (answer.error === undefined) return listHiddenBefore(state, at, preconditions, request)
-  // After a refusal it is too late for the earlier writes of the session.
+  // After a rejection, the earlier unanswered writes of the session can no longer take effect, so they are tried now.
   return listHiddenBefore(
     state,
     at,
@@ -55,7 +55,10 @@ export function listHiddenBeforeResponse(state: VisibleZooKeeper, received: Rece
   )
 }
 
-/** Whether any step can matter: answers count children, or an earlier write of the session is still open. */
+/**
+ * Whether every hidden step must be tried: the history shows the child counts of nodes, or an earlier write of the
+ * session is still open.
+ */
 const canAnyStepMatter = ({ rules, open }: VisibleZooKeeper, request: VisibleRequest): boolean =>
   rules.countsChildren === true || open.some((one) => isEarlier(one, request) && writesOf(one.operation).length > 0)
 
@@ -144,7 +147,10 @@ function listHiddenBefore(
   ]
 }
 
-/** A write takes effect now. Or it did so before its node was deleted. */
+/**
+ * The ways in which a write can take effect: now, or, for a `set`, just before a deletion of its node that the place
+ * `at` has not passed.
+ */
 const stepsOf = (state: VisibleZooKeeper, at: OrderPosition, request: VisibleRequest): readonly Step[] =>
   [undefined, ...findLaterDeletions(state, request).filter((by) => !isAfter(state.order, at, by))].map((before) => ({
     action: "TakesEffect",
@@ -173,8 +179,10 @@ const canMatterFor = (one: VisibleRequest, other: VisibleRequest, all: readonly 
   writesOf(one.operation).some((a) => writesOf(other.operation).some((b) => canMatter(one, a, b, all)))
 
 /**
- * A node is not created where it exists, and neither changed nor deleted where it does not, unless both happen before. Before a
- * node is created or deleted, it makes no difference whether somebody had set its data: that can be made up for later.
+ * Whether `write` can matter for `other` by coming first. On one node, a create enables every other kind of write, and a
+ * delete enables a create. A create before a create matters only if a delete can come between them, and a delete before
+ * another write only if a create can. A single `set` matters only for a write that depends on the data or the version,
+ * because it can later be inserted before a deletion (`applyWriteBefore`).
  */
 function canMatter(
   { operation }: VisibleRequest,

@@ -16,12 +16,16 @@ export interface ReadMoment {
   readonly after: readonly ChangeId[]
   /** Changes that came later, because they end one of the facts. */
   readonly later: readonly ChangeId[]
+  /** The facts of versions that were partly unknown, completed by what the read has shown. */
   readonly learned: readonly { readonly path: ZnodePath; readonly index: number; readonly facts: NodeFacts }[]
   /** Nodes that were seen, each in some version. Whatever ended that comes later too. */
   readonly seen: readonly { readonly precondition: NodePrecondition; readonly index: number }[]
 }
 
-/** One way in which a node can meet a precondition: with these of its versions. */
+/**
+ * Consecutive versions of a node that meet a precondition. The change `from` began them, and the change `to` ended them,
+ * if any has.
+ */
 interface Run {
   readonly from: ChangeId
   readonly to: ChangeId | undefined

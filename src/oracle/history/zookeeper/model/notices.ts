@@ -50,6 +50,8 @@ function* firedBy(
   { type, zxid }: RecordedNotification,
 ): Iterable<VisibleZooKeeper> {
   const triggers = findTriggers(state, watch)
+  // A notification advances the clock like a response. The largest zxid below says that it gives no bound on the zxid of the
+  // change.
   const now = { ...state.order.now, answers: state.order.now.answers + 1 }
   for (const { by, type: fires } of triggers) {
     if (fires !== type) continue

@@ -25,7 +25,8 @@ export function assignName(state: VisibleZooKeeper, from: ZnodePath, to: ZnodePa
   const before = nodeAt(state, to)
   if (node === undefined || created === undefined || newestOf(before).facts.exists === true) return undefined
   if (before.versions.some(({ by }) => by === created.by)) return undefined
-  // An earlier parent of the same path may have had a child of this name.
+  // An earlier parent of the same path may have had a child of this name, so its versions stay. The placeholder's first
+  // version is from before its creation, and is dropped.
   const versions = [...before.versions, ...node.versions.slice(1)]
   const next = { ...state, nodes: withNodes(withoutNode(state.nodes, from), { [to]: { ...node, versions } }) }
   const order = withNumber(next, to, created)

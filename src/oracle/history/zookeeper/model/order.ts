@@ -58,7 +58,10 @@ const earliest = (a: HistoryClock, b: HistoryClock): HistoryClock => ({
   zxid: Math.min(a.zxid, b.zxid),
 })
 
-/** When everything before a change had happened, if the change had happened by some time. Each has a zxid of its own. */
+/**
+ * If a change had happened by this time, all changes before it had happened by the result. Their zxids are lower,
+ * because each change has its own.
+ */
 const justBefore = ({ answers, zxid }: HistoryClock): HistoryClock => ({
   answers,
   zxid: zxid === never.zxid ? zxid : zxid - 1,
@@ -80,7 +83,7 @@ function changeOf(order: ChangeOrder, id: ChangeId): OrderedChange | undefined {
   return change?.id === id ? change : undefined
 }
 
-/** Whether a place certainly lies after a change. */
+/** Whether a place certainly lies after a change. Every place lies after the change 0, which is not in the list. */
 export function isAfter(order: ChangeOrder, place: OrderPosition, id: ChangeId): boolean {
   const change = changeOf(order, id)
   return change === undefined || includes(order, place, id, change.by)
@@ -102,7 +105,7 @@ export function placeAfter(order: ChangeOrder, id: ChangeId): OrderPosition {
   return change === undefined ? start : { clock: clockAfter(change), also: [id] }
 }
 
-/** The zxid of a change is known as soon as it came after one zxid and by the next. */
+/** The clock just after a change. Its own zxid is known once its two bounds are adjacent, and then counts too. */
 const clockAfter = ({ clock, by }: OrderedChange): HistoryClock =>
   by.zxid === clock.zxid + 1 ? { answers: clock.answers, zxid: by.zxid } : clock
 

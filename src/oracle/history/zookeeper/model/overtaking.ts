@@ -4,17 +4,14 @@
 import { join, type OrderPosition, placeAfter } from "./order.ts"
 import { clientOf, type VisibleRequest, type VisibleZooKeeper } from "./state.ts"
 
-/**
- * A server does the requests of a session in their order, and answers them in that order. A recorder may still write a later
- * answer first.
- */
-
+/** Whether `one` was sent earlier in the same session. A server handles the requests of a session in that order. */
 export const isEarlier = (one: VisibleRequest, { session, id }: VisibleRequest): boolean =>
   one.session === session && one.id < id
 
 /** The state when a request is answered. The earlier ones of its session have been done by now. */
 export function markOvertaken(state: VisibleZooKeeper, request: VisibleRequest): VisibleZooKeeper {
   const { at } = clientOf(state, request.client)
+  // `overtakenAt` comes before the spread, so that a request which was overtaken earlier keeps that place.
   const open = state.open.map((one) => (isEarlier(one, request) ? { overtakenAt: at, ...one } : one))
   return { ...state, open }
 }

@@ -7,8 +7,8 @@ import { clientOf, type VisibleZooKeeper, withClient } from "./state.ts"
 import { findTriggers, isUncertain } from "./watches.ts"
 
 /**
- * The state after a client has received a response from a server that had come to a place, if that can be. `shown` are changes
- * that the response shows, and `zxid` is the last that the server had applied.
+ * The state after a client has received a response from a server that had come to `place`, or undefined if that is
+ * impossible. `shown` are changes that the response shows, and `zxid` is the last that the server had applied.
  */
 export function receiveResponse(
   state: VisibleZooKeeper,

@@ -31,6 +31,7 @@ export function sendRequest(
     operation,
     since: state.order.now,
   }
+  // `first` is the id of the first request in the client's session.
   const next = client.first === undefined ? withClient(state, name, { ...client, first: id }) : state
   return { ...next, open: [...state.open, request] }
 }

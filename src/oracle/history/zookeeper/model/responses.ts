@@ -161,6 +161,8 @@ function* afterReading(
     isWrite && request.until === undefined ? client.wrote : start,
   )
   if (response.zxid !== undefined) at = join(order, at, { clock: { answers: 0, zxid: response.zxid }, also: [] })
+  // A read gives one set of preconditions. A rejected write gives one for each possible cause, and a sync an empty one. For
+  // a read that sets a watch, each version is a moment of its own, because the next change fires the watch.
   const isShown = isRead(operation) && (response.error === undefined || isMissing(response))
   for (const preconditions of isShown
     ? [listReadPreconditions(state, operation, response)]
@@ -242,8 +244,9 @@ export function listReadPreconditions(
 }
 
 /**
- * The state after a client has read a node. An ephemeral node that is older than the history goes with a session that nobody
- * has seen. That looks like a deletion without a response.
+ * The state after a client has read a node. An ephemeral node that is older than the history belongs to a session that
+ * the history does not show, and may vanish with it at any time. So this adds a delete of the node to the writes without
+ * a response.
  */
 function withOldOwner(state: VisibleZooKeeper, { id }: VisibleRequest, path: ZnodePath): VisibleZooKeeper {
   const { versions } = nodeAt(state, path)

@@ -64,6 +64,8 @@ export function expireSession(state: VisibleZooKeeper, name: string): VisibleZoo
   const ended =
     end === undefined && first !== undefined ? endSession(state, sessionOf(name, clientOf(state, name))) : state
   if (ended === undefined) return undefined
+  // The notice advances the clock like a response, and the session has ended by then. The largest zxid says that its zxid is
+  // unknown.
   const now = { ...ended.order.now, answers: ended.order.now.answers + 1 }
   const by = { ...now, zxid: Number.MAX_SAFE_INTEGER }
   const order = withHappened({ ...ended.order, now }, [clientOf(ended, name).end ?? 0], by)

@@ -24,6 +24,7 @@ export interface VisibleZooKeeperRules {
 
 /** A node from one of its changes to the next. */
 export interface NodeVersion {
+  /** The change that made this version. */
   readonly by: ChangeId
   readonly facts: NodeFacts
   /** What the change did to the node. A multi can do several things, and the change of a child does none. */

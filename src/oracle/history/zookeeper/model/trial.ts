@@ -114,6 +114,7 @@ export function newTrial(state: VisibleZooKeeper, { id, session, client }: Visib
     // The end of the session would have taken the node with it.
     if (ephemeral && isCurrent && sender.end !== undefined) return false
     const owner = isCurrent ? sender.sessionName?.id : undefined
+    // A new node counts its own sequential children from the start.
     numbers.delete(name)
     happens(name, "NodeCreated", {
       exists: true,

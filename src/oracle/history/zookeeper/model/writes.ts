@@ -70,5 +70,6 @@ function* reasons(
     const found = trial.needed({ path: child, facts: { exists: true } })
     if (found !== undefined) yield [...node, ...found]
   }
+  // If the nodes at the start are unknown, the child may be one that no line has mentioned.
   if (state.others.exists === undefined) yield node
 }

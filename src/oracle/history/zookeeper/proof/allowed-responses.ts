@@ -37,6 +37,8 @@ export function findAllowedResponses(
   const [part] = step.parts
   if (part !== undefined) return predictWrite(tree, partOf(part.write))
   const responses = [predictRead(tree, tree.nodeAt(path), f)]
+  // `back` undoes the end of the order. That must stop at a step which the read has seen: one of its own client, or one that
+  // was answered before its `after` line.
   const isBefore = (other: OrderingStep) => other !== last && (other.client === client || other.line < step.after)
   for (let undone = back(); undone !== undefined && responses.length < statesMax; undone = back()) {
     if (awaits.length > 0 || undone.some(isBefore)) break

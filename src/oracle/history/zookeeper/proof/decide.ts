@@ -42,7 +42,7 @@ const rounds: readonly Omit<OrderingLimits, "shouldStop" | "stepLimit">[] = [
 /** A stuck search continues with the next of these limits, unless an excerpt around it has proved to be impossible. */
 const stepLimits = [1_000, 4_000, 16_000, 128_000, 1_000_000] as const
 
-/** How many lines around a place are taken with all their steps. */
+/** A distance in lines. Within it of the place where a search is stuck, an excerpt keeps all steps. */
 const near = 256
 
 /**
@@ -58,7 +58,8 @@ export function decide(problem: OrderingProblem, shouldStop: () => boolean): Ord
       outcome = outcome?.kind === "stuck" ? outcome.resume?.(stepLimit) : search(problem, effort)
       if (outcome === undefined) break
       if (outcome.kind === "ordered") return outcome
-      // Looking far back takes long, and the next step limit is often enough.
+      // Excerpts from far back take long, and the next step limit is often enough. So they are tried only if the search has
+      // made no progress, or cannot go on.
       const looksFar = outcome.line <= line || outcome.kind === "impossible" || outcome.resume === undefined
       line = Math.max(line, outcome.line)
       const inPart = { ...effort, stepLimit: Math.max(stepLimits[0], stepLimit / 16) }
@@ -71,7 +72,10 @@ export function decide(problem: OrderingProblem, shouldStop: () => boolean): Ord
   return { kind: "undecided", line }
 }
 
-/** A proof needs every order, so only the step limit limits it. */
+/**
+ * A proof must rule out every order. So `reach` and `breadth`, which would hide some orders, are lifted, and only the
+ * step limit remains.
+ */
 export const isImpossible = (problem: OrderingProblem, effort: OrderingLimits): boolean =>
   search(problem, { ...effort, reach: Number.POSITIVE_INFINITY, breadth: Number.POSITIVE_INFINITY }).kind ===
   "impossible"
@@ -110,7 +114,10 @@ function trimProof(excerpt: OrderingProblem, explained: number, effort: Ordering
   return { line, excerpt: sliceUpTo(excerpt, line), effort }
 }
 
-/** The first index at which something holds that holds at `last`. It is likeliest to be small. */
+/**
+ * A binary search for the first index at which `holds` is true, which it must be at `last`. That index is usually small,
+ * so the probes begin at 0 and grow by doubling.
+ */
 export function findFirstIndex(last: number, holds: (index: number) => boolean): number {
   let low = 0
   let high = last

@@ -54,7 +54,10 @@ function pendingAt(before: readonly OrderingStep[], cut: number): readonly Order
   return pending.reverse()
 }
 
-/** The ephemeral nodes that may exist at the cut. */
+/**
+ * The ephemeral nodes that may exist at the cut. A node is certainly gone only if a delete was sent after its create was
+ * answered, and succeeded before the cut.
+ */
 function ephemeralsAt(before: readonly OrderingStep[], cut: number) {
   /** By path, when the last deletion was sent that is known to be done. */
   const deleted = new Map<string | undefined, number>()
@@ -77,6 +80,7 @@ function afterCut(
   cut: number,
   nodes: OrderingProblem["nodes"],
 ): readonly OrderingStep[] {
+  // A client has passed the cut once its step must follow the cut, or shows a zxid or data from after the cut.
   const zxid = rest.find((step) => step.isWrite && step.kind === "change" && step.zxid !== undefined)?.zxid
   const passed = new Set<string>()
   let old: ReadonlySet<unknown> | undefined

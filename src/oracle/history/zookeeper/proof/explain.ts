@@ -53,6 +53,7 @@ function findSmallCore(problem: OrderingProblem, proof: ImpossibilityProof, step
   const past = sliceUpTo(problem, proof.line)
   for (const paths of listFocuses(past.steps, [{ step }])) {
     if (proof.effort.shouldStop()) break
+    // The last argument is the line from which steps about other nodes keep their place in their session.
     const excerpt = focusOnPaths(past, paths, step.sent - 4 * many)
     if (!isImpossible(excerpt, proof.effort)) continue
     const other = shrinkProof({ ...proof, excerpt })

@@ -31,6 +31,8 @@ export function focusOnPaths(problem: OrderingProblem, paths: readonly string[],
   const partOf = (part: OrderingWrite): OrderingWrite => ({
     ...part,
     shown: part.shown && withoutCounts(part.shown),
+    // A parent that is deleted and created again counts from 0, so the numbers of its children say nothing about their
+    // order.
     number: deleted.has(parentOf(part.write.path)) ? undefined : part.number,
   })
 
@@ -42,7 +44,7 @@ export function focusOnPaths(problem: OrderingProblem, paths: readonly string[],
     return isSibling ? [{ write: { f: "create", path: write.path, sequential: true }, path, number }] : none
   }
 
-  /** The sessions with a hidden write. Their next write stays, because it is too late for the hidden one then. */
+  /** The sessions with a hidden write. Their next write is kept, because the hidden one cannot take effect after it. */
   const waiting = new Set<OrderingSession>()
 
   /** The last write of each client stays too, because its later reads show nothing older. */
@@ -79,6 +81,7 @@ export function focusOnPaths(problem: OrderingProblem, paths: readonly string[],
   return { ...problem, isFlat: true, steps: steps.flatMap((step) => noted(stepOf(step))) }
 }
 
+/** The facts without the fields that depend on a node's children. */
 export const withoutCounts = ({ cversion: _, numChildren: __, pzxid: ___, ...facts }: NodeFacts): NodeFacts => facts
 
 function selectPreconditions(step: OrderingStep, paths: readonly string[]): readonly NodePrecondition[] {
@@ -94,7 +97,11 @@ function selectPreconditions(step: OrderingStep, paths: readonly string[]): read
 /** How many of the children that differ between two listings are suspected. */
 const changedMax = 12
 
-/** The sets of nodes that may suffice to show why a search was stuck, the smallest first. */
+/**
+ * The sets of nodes that may suffice to show why a search was stuck, the smallest first. `suspects` are the steps that
+ * were in the way there. Each of their nodes is tried alone, and the first two also with the nodes of the same client's
+ * previous step.
+ */
 export function listFocuses(
   steps: readonly OrderingStep[],
   suspects: readonly SuspectStep[],

@@ -19,7 +19,10 @@ interface ClientProperty extends Named {
   without(step: OrderingStep, all: readonly OrderingStep[]): OrderingStep | readonly OrderingStep[]
 }
 
-/** A step that has no order with the others of its client. */
+/**
+ * A step that has no order with the others of its client. It gets a client name of its own and, unless it is an answered
+ * change or an event, a new session.
+ */
 const alone = (step: OrderingStep): OrderingStep => ({
   ...step,
   client: `\0${step.sent}`,

@@ -8,7 +8,7 @@ import { isHidden, type OrderingStep, withoutResponse } from "../steps/step.ts"
 import { findFirstIndex, type ImpossibilityProof, isImpossible } from "./decide.ts"
 import { sliceFrom } from "./excerpt.ts"
 
-/** After so many steps in all trials together, the operations that are left are few enough. */
+/** Shrinking ends once its trials together have had so many steps. */
 const stepsMax = 100_000
 
 /**
@@ -40,6 +40,7 @@ export function shrinkProof({ excerpt, line, effort }: ImpossibilityProof): Orde
     return now
   }
 
+  // The lines at which the excerpt could begin, the latest first.
   const cuts = excerpt.steps.flatMap(({ sent }) => (sent > 0 ? sent : [])).reverse()
   const cut =
     cuts[

@@ -47,6 +47,7 @@ export function newCandidates(
   const sleeping = [...plan.clients.values()]
     .map((client) => ({ client, wakes: Math.max(firstOf(client).after, firstOf(client).sent - reach) }))
     .sort((a, b) => a.wakes - b.wakes)
+  // If `reach` delays a client, the search does not try every order.
   if (sleeping.some(({ client, wakes }) => wakes > Math.max(firstOf(client).after, frontier()))) leavesOut()
   const state = {
     clients: [] as readonly UndoableList<OrderingTask>[],
@@ -70,6 +71,7 @@ export function newCandidates(
   function lowest(): OrderingTask | undefined {
     let found: OrderingTask | undefined
     for (const { next } of state.clients) {
+      // If a client's next step has no zxid, the step after it counts instead.
       const task = next?.item.step.zxid === undefined ? next?.next?.item : next.item
       if (task !== undefined && rankOf(task.step) < (found ? rankOf(found.step) : never)) found = task
     }
@@ -79,6 +81,7 @@ export function newCandidates(
   function hiddenSteps(): readonly OrderingTask[] {
     const hasEffect = ({ ends, session }: OrderingStep) =>
       !ends || plan.sessionOf(session).nodes.some(({ known }) => known.session === session)
+    // A hidden step must wait for `previous`, the last answered step that its session sent before it.
     return state.hidden.filter(({ isDone, previous, step }) => !isDone && previous?.isDone !== false && hasEffect(step))
   }
 
@@ -117,7 +120,7 @@ export function newCandidates(
   return { frontier, advance, clients: () => state.clients, all, lowest }
 }
 
-/** The change with a zxid comes before the reads with that zxid. */
+/** Orders steps by their zxids. They are doubled, so that the change with a zxid can come just before the reads with that zxid. */
 function rankOf({ zxid, kind }: OrderingStep): number {
   if (zxid === undefined) return never
   return kind === "change" ? 2 * zxid - 1 : 2 * zxid

@@ -12,7 +12,7 @@ import type { SearchTree } from "./tree.ts"
 /** Lists names that a sequential node can have: up to `most` of them, the likeliest first. */
 export type SequentialNameFinder = (write: VisibleTreeWrite, most: number) => readonly string[]
 
-/** A name matters only if some step mentions it. All others are the same as one that is no path. */
+/** A name matters only if some step mentions it. For all other names, the search tries one placeholder. */
 export function newNameFinder(steps: readonly OrderingStep[], tree: SearchTree): SequentialNameFinder {
   let mentioned: ReadonlyMap<string, readonly string[]> | undefined
   return ({ f, path: start }, most) => {

@@ -33,7 +33,10 @@ function listAffectedNodes(node: SearchTreeNode, event: WatchEventType): readonl
   return [node, parent, parent?.children?.get(before)]
 }
 
-/** `blame` gets the other step, and the node, for whose sake a step does not fit. */
+/**
+ * If a step does not fit because another could then not be placed, `blame` gets that other step and the node. `depth` is
+ * how many steps the lookahead checks.
+ */
 export function newPlacer(
   trail: UndoTrail,
   tree: SearchTree,
@@ -106,6 +109,7 @@ export function newPlacer(
     }
     if (!(step.kind === "look" ? tryRead(context, choices) : changes(context))) return false
     if (step.zxid !== undefined && tree.now.zxid > step.zxid) return false
+    // `raise` lifts the tree's last zxid to at least this one.
     tree.raise(step.zxid ?? 0)
     const nodeEvents = step.kind === "look" ? [] : context.nodeEvents
     // A name with \0 is that of a sequential node which no step mentions. In a flat tree nobody can notice such a node,

@@ -38,7 +38,7 @@ export interface NodeAgenda {
   readonly deletes: UndoableList<OrderingTask>
 }
 
-/** The same for the children of a node. */
+/** The steps that are not done and concern the children of one node. */
 export interface ChildrenAgenda {
   readonly listings: UndoableList<OrderingTask>
   /** Sequential children, in the order of their responses. */
@@ -137,6 +137,7 @@ export function createPlan(steps: readonly OrderingStep[], tree: SearchTree, sho
 
   const tasks = withKnownWatches(steps.filter((step) => !isEphemeralRemoval(step))).map(createTask)
   for (const task of iterateUntilStopped(tasks, shouldStop)) addSent(task)
+  // A session with ephemeral nodes may expire unseen. So unless a step ends it, it gets a hidden step that does.
   const owners = new Set(
     steps.flatMap(({ kind, parts, session }) => (kind === "change" && parts.some(isEphemeral) ? session : [])),
   )

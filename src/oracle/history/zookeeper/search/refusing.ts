@@ -19,7 +19,8 @@ export function tryReject(trail: UndoTrail, context: TreeWriteContext, index: nu
   const isPossible = earlier.every((one) => tryWrite(context, one)) && isRefused(tree, part, error)
   trail.backTo(mark)
   if (!isPossible) return false
-  // What the parts have shown of the nodes as they were stays known.
+  // Taking the parts back has also forgotten what they showed of the tree. So their preconditions are required again, except
+  // for a node that an earlier part had changed.
   const isUntouched = (path: string, at: number) => earlier.slice(0, at).every((one) => one.path !== path)
   const preconditions = [
     ...earlier.map((one) => (one.path ? writePrecondition(one, one.path) : undefined)),

@@ -108,6 +108,7 @@ export function search({ steps, ...start }: OrderingProblem, effort: OrderingLim
       nameFor(write) {
         const known = names(write, effort.breadth + 1)
         isComplete &&= known.length <= effort.breadth
+        // The last choice is a placeholder, which stands for any name that no step mentions.
         return known[choices.pick(known.length + 1)] ?? `${write.path}\0${task.id}.${at}?`
       },
     }

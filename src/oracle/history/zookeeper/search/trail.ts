@@ -29,6 +29,7 @@ export function newTrail(): UndoTrail {
   return {
     set,
     toggle(feature, value) {
+      // A zxid has more than 32 bits, so both halves are hashed.
       const low = value | 0
       const high = (value / 2 ** 32) | 0
       set(print, "low", print.low ^ mix(mix(mix(1, feature), low), high))

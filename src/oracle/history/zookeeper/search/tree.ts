@@ -77,8 +77,9 @@ export interface SearchTree {
   put(node: SearchTreeNode, known: KnownNodeState): void
   /** Whether a node can meet a precondition. If so, it does from now on. */
   requires(node: SearchTreeNode, precondition: Omit<NodePrecondition, "path">): boolean
-  /** The same for its children. */
+  /** Whether a node can have exactly these children. If so, it does from now on. */
   requiresListing(listing: ChildListing): boolean
+  /** Lifts `now.zxid` to at least this zxid. */
   raise(zxid: number): void
 }
 
@@ -111,6 +112,7 @@ export function newTree(trail: UndoTrail, { nodes: first, isFlat = false }: Init
   const exists = ({ known, parent }: SearchTreeNode): boolean | undefined =>
     known.exists ?? (!isFlat && parent?.known.isListed ? false : undefined)
 
+  /** Each text or object gets a number in `codes`. An unknown field counts as -2, because -1 is a valid `cversion`. */
   function hashOf(known: KnownNodeState): number {
     let hash = 0
     for (const field in known) {

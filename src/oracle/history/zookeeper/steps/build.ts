@@ -201,7 +201,10 @@ function renew(client: Client, since: number, line: number): void {
   client.since = since
 }
 
-/** An ephemeral node that is older than the history can go at any time. */
+/**
+ * An ephemeral node that is older than the history can go at any time, so each gets a hidden removal. A node is that old
+ * if a read shows it before any create of its path was sent, with or without a sequence number.
+ */
 function endsOfOldNodes(steps: readonly OrderingStep[]): readonly OrderingStep[] {
   const created = new Set<string>()
   const old = new Set<string>()

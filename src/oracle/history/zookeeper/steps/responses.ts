@@ -27,7 +27,7 @@ export function interpretResponse(
   if (operation.f === "close") return { kind: "change", isWrite: true, ends: true }
   if (parts.length === 0) return {}
   const results = resultsOf(operation, response)
-  // Without the header of the response, a node that was written tells the zxid.
+  // If the zxid of the response was not recorded, the `mzxid` of a node that was created or set is that of this change.
   const zxid = response.zxid ?? results.find(({ node }, index) => isWritten(parts[index]) && node?.mzxid)?.node?.mzxid
   return { kind: "change", zxid, parts: parts.map(({ write }, index) => partWith(write, results[index])) }
 }
@@ -43,7 +43,7 @@ function interpretRead({ f, path }: VisibleTreeRead, response: VisibleTreeRespon
 function partWith(write: VisibleTreeWrite, { path: name, node: shown }: VisibleTreeResponse = {}): OrderingWrite {
   const { path } = partOf(write)
   if (path !== undefined || name === undefined) return { write, path, shown }
-  // No parent gives the number -1, so a name that does not fit its request is impossible.
+  // A sequential name that does not fit its request gets the number -1. No parent gives that, so the step is impossible.
   return {
     write,
     path: name,

@@ -15,6 +15,7 @@ export function placeNeighbours({ violations }: KafkaCheckerState, partition: Pa
     const known = batch.entries.find((entry) => entry?.batch === batch && log.entries.get(entry.offset) === entry)
     if (known === undefined) continue
     const { offset, index, by } = known
+    // A record cannot be at a lower offset than its index, because its batch would then begin before offset 0.
     const misfit = offset < index ? { entry: known, index } : place(log, batch, offset - index, by)
     if (misfit === undefined) continue
     const allowed =

@@ -29,6 +29,7 @@ interface Earliest {
  */
 export function checkCycles(violations: KafkaViolations, transactions: readonly ObservedTransaction[]): void {
   const earliest = new Map<ObservedTransaction, Earliest>()
+  /** The stack of the search: each transaction with the dependencies that are `left`, and the one that the search has `taken`. */
   const path: { readonly reader: ObservedTransaction; readonly left: Dependency[]; taken?: Dependency }[] = []
   const onPath = new Set<ObservedTransaction>()
 
@@ -57,6 +58,7 @@ export function checkCycles(violations: KafkaViolations, transactions: readonly 
       }
       top.taken = dependency
       const known = earliest.get(dependency.writer)
+      // The dependency stays in `left`, so that it is looked at again once its writer is done.
       if (known === undefined) enter(dependency.writer)
       else {
         top.left.pop()

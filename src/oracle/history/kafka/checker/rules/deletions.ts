@@ -57,7 +57,10 @@ export function checkDeleted(
   }
 }
 
-/** Whether a final read would have shown a record at an offset. */
+/**
+ * Whether a final read would have shown a record at an offset: the offset lies within one of their responses, or beyond
+ * all of them.
+ */
 function newCoverage(finals: PartitionHistory["lateFinals"]): (offset: number) => boolean {
   const pages = finals
     .map(({ from, entries }) => ({ from, to: Math.max(from, (entries.at(-1)?.offset ?? -1) + 1) }))

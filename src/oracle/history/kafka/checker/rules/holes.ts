@@ -63,7 +63,10 @@ export function checkHoles(log: SortedLog): void {
     }
 }
 
-/** Whether a batch must be in the log, and nobody knows where. */
+/**
+ * Whether a batch must be in the log, and nobody knows where. One that is `alike` does not count, because a record that
+ * was read may be its own.
+ */
 export const isRequiredUnplaced = ({ durability, claimed, likeness, entries, transaction }: ObservedBatch): boolean =>
   entries[0] === undefined &&
   durability !== undefined &&
@@ -84,6 +87,7 @@ export function checkUnplaced(log: SortedLog, isWhole: boolean): void {
   const sentAfter = newSentAfter(log)
   const lastAsked = finals.reduce((line, { by }) => Math.max(line, by[0]), 0)
   const furthest = finals.toSorted((a, b) => a.end - b.end).at(-1)
+  // For each batch, `end` is the offset below which it must lie, and `shownBy` has the operations that show this.
   const limited = required.flatMap((batch) => {
     const later = sentAfter(endOf(batch.place))
     if (later !== undefined) return [{ batch, end: later.offset, shownBy: [later.batch.place, later.by] }]
@@ -93,6 +97,7 @@ export function checkUnplaced(log: SortedLog, isWhole: boolean): void {
   // The record that must come first chooses first, and takes the earliest offsets.
   const filled = new Map<Hole, number>()
   for (const { batch, end, shownBy } of limited.sort((a, b) => a.end - b.end)) {
+    // A `surplus` batch stands for any of several with the same value, so its own lowest offset does not apply.
     const floor = batch.likeness === undefined ? floorOf(batch) : 0
     let left = batch.values.length
     for (let at = findFirstIndex(holes, ({ to }) => to > floor); left > 0; at += 1) {

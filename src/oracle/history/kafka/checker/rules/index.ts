@@ -69,19 +69,23 @@ function checkPartition(
   const { otherProducers, uncleanElection, retries } = settings
   const hasTransactions = partition.batches.some((one) => one.transaction !== undefined)
   const hasGaps = settings.gaps || mayVanish || hasTransactions
+  // The last argument says whether a record whose batch is unknown may belong to an aborted transaction.
   const log = sortLog(partition, violations, hasTransactions || (hasGaps && partition.hasUncommittedReads))
   if (!hasGaps && partition.gap !== undefined) violations.add(partition.gap)
   checkTime()
   checkOrder(log)
   checkEpochs(log)
   checkTime()
+  // Without other producers, the history shows all records.
   checkSequences(log, !otherProducers)
   if (!hasGaps && !otherProducers) checkHoles(log)
   if (mayVanish) return log
   checkTime()
   checkSkips(log)
   checkUnplaced(log, isWhole)
+  // A log without gaps is dense.
   if (isWhole) checkFinalReads(log, !hasGaps)
+  // The last two arguments say whether the logs are dense, and whether the final reads must show every record.
   if (partition.mayBeDeleted && !uncleanElection)
     checkDeleted(violations, partition, !hasGaps && !otherProducers && !retries, isWhole && !hasTransactions)
   return log
@@ -103,6 +107,7 @@ function checkConsumers(observations: KafkaObservations, logs: readonly SortedLo
     const { partition } = log
     if (partition.mayBeDeleted) continue
     const ofGroups = offsetsOf.get(partition) ?? []
+    // A consumer without a known position is assumed to be at the highest offset at which it can have begun.
     const unknownStart = isFromStart ? latestStart(partition, ofGroups) : Number.POSITIVE_INFINITY
     const polls = (lastPolls.get(partition.name) ?? []).map(({ poll, next }) => ({ poll, from: next ?? unknownStart }))
     const members = groupBy(
@@ -114,7 +119,7 @@ function checkConsumers(observations: KafkaObservations, logs: readonly SortedLo
     for (const stop of stops.get(partition.name) ?? []) checkStop(observations, log, stop, ofGroups)
     if (isFromStart && !cluster.settings.otherProducers)
       checkStarts(log, starts.get(partition) ?? [], ofGroups, isWhole)
-    // A poll whose records nobody knows may have shown anything.
+    // An infinite `jumpedTo` may come from a poll whose records nobody knows, and that poll may have shown anything.
     if (isWhole && polls.length > 0 && Number.isFinite(partition.jumpedTo)) checkUnseen(log, polls)
     if (outputs.has(partition.name)) checkProcessing(cluster, log, outputs.get(partition.name) ?? [], ofGroups)
   }

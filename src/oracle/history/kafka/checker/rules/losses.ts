@@ -19,6 +19,7 @@ export function newLossViolation(
 ): KafkaViolation {
   const outcome = entry.batch?.transaction?.outcome
   return {
+    // If only a read shows that the transaction committed, the missing record means that it is only partly visible.
     property: outcome?.is === "visible" ? "one-outcome" : durabilityProperty(entry),
     anomaly,
     part: partition.name,
@@ -58,8 +59,9 @@ const anomalyOf = ({ position }: SkippedRange): JepsenAnomaly =>
   position === undefined ? "int-poll-skip" : "poll-skip"
 
 /**
- * Some final read reaches every record that was known when any was sent. One alone may end early: it may be a page, or come from
- * a follower that is late. If each offset has a record, high watermarks count too.
+ * Some final read must reach every record that was known when the last of them was sent. A single one may end early,
+ * because it may be a page, or come from a follower that lags. In a dense log, the offsets that only a high watermark
+ * has shown count too.
  */
 export function checkFinalReads(log: SortedLog, isDense: boolean): void {
   const { finals, violations, partition } = log

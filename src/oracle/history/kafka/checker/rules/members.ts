@@ -31,7 +31,7 @@ function newestBefore(commits: readonly ObservedCommit[]): (line: number) => Obs
 const certainAt = (commit: ObservedCommit): number =>
   Math.max(settledAt(commit), endOf(commit.transaction?.outcome?.by ?? commit.by))
 
-/** An offset outside the log makes a consumer reset its position. */
+/** Whether an offset was certainly within the log before `line`. An offset outside the log makes a consumer reset its position. */
 const isInLog = ({ marks, partition }: SortedLog, offset: number, line: number): boolean =>
   offset >= partition.start &&
   (offset === 0 || marks.some((mark) => mark.offset >= offset - 1 && endOf(mark.by) < line))
@@ -52,6 +52,7 @@ export function checkMemberStarts(
     const { offset, given, by, isolation } = start
     const newest = given && (isolation === "read_committed" ? ofAll : ofPlain)(given.formedAt)
     if (given === undefined || newest === undefined) continue
+    // A commit can have decided the start if the coordinator can have had it, and `newest` has not certainly replaced it.
     const mayApply = (one: ObservedCommit): boolean =>
       canBeFetched(one, start) && (!one.isAcknowledged || settings.retries || certainAt(one) >= newest.by[0])
     const required = requiredFor(log, isolation)
@@ -61,10 +62,12 @@ export function checkMemberStarts(
     const limits = [before?.offset ?? -1, offset] as const
     const fitting = byOffset.slice(...limits.map((limit) => findFirstIndex(byOffset, (one) => one.offset > limit)))
     const goesOn = given.kept !== undefined && given.kept > limits[0] && given.kept <= offset
-    // Empty unless the start is wrong, and is the first wrong one.
+    // The commits that the member could have started from. The list is empty if the start is right, or if a wrong one was
+    // already reported.
     const possible = isReported || goesOn || fitting.some(mayApply) ? [] : byOffset.filter(mayApply)
     const lowest = possible[0]
     const highest = possible.at(-1)
+    // If such a commit may lie outside the log, the member may have reset its position, so nothing is decided.
     if ([lowest, highest].some((one) => one !== undefined && !isInLog(log, one.offset, given.by[0]))) continue
     // Tells polls.ts that the group's offset decided this start, so `auto.offset.reset` does not apply.
     start.isJudged = true
@@ -110,7 +113,7 @@ export function checkStop(
   )
     return
   if (!isSure || (position === undefined && !isStartKnown)) notes.count("slowConsumers")
-  // If nobody has read it, `checkUnseen` calls it lost.
+  // A record that nobody has read, beyond a known position, is left to `checkUnseen` in polls.ts, which reports it as lost.
   else if (!isUnread(entry) || position === undefined)
     log.violations.add({
       ...newLossViolation(log, entry, undefined, [position?.by ?? given?.by, by]),

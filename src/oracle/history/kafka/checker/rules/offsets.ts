@@ -11,7 +11,10 @@ export const canBeFetched = ({ by, transaction }: ObservedCommit, fetched: Pick<
   by[0] < endOf(fetched.by) &&
   (transaction === undefined || (!isAborted(transaction) && (transaction.commit?.[0] ?? 0) < endOf(fetched.by)))
 
-/** `committed` gives only offsets that were sent. One that only a transaction has sent shows that this is committed. */
+/**
+ * `committed` returns only offsets that were sent. If only one transaction can have sent the offset, the response shows
+ * that this transaction is committed.
+ */
 export function checkFetchedOffsets(
   { violations, settings }: KafkaCheckerState,
   { commits, fetched, partition }: ObservedGroupOffsets,
@@ -37,8 +40,9 @@ export const settledAt = ({ by, transaction }: ObservedCommit): number =>
   Math.max(endOf(by), endOf(transaction?.commit ?? by))
 
 /**
- * After every fault, a group has no offset that was acknowledged before another acknowledged commit was sent. Before that, a
- * replaced coordinator may give an old one. The deletion of a topic deletes its offsets.
+ * Once the faults have ended, a group must not return an offset whose commit was acknowledged before another
+ * acknowledged commit was sent. Until then, a replaced coordinator may return an old one. The deletion of a topic
+ * deletes its offsets.
  */
 export function checkFinalOffsets(
   { violations, settings }: KafkaCheckerState,

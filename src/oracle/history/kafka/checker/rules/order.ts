@@ -36,7 +36,8 @@ export function checkOrder(log: SortedLog): void {
     const { after, transaction } = batch
     if (after !== undefined && offset <= after.offset) violations.add(newOrderViolation(partition, batch, after, by))
     if (!isAttributed(entry)) continue
-    // A leader that acknowledges with acks=1 has all records before. One that is lost may be written again, though.
+    // A leader that acknowledges a batch, even with acks=1, has all earlier records, so no later batch can lie before it.
+    // But a batch with acks=1 may be lost, and then be written again at a later offset if it was sent several times.
     const isFixed = batch.durability !== undefined || (batch.isWritten && batch.requests === 1 && !batch.mayRepeat)
     const later = isFixed ? sentAfter(endOf(batch.place)) : undefined
     if (later !== undefined && later.offset < offset) {

@@ -47,7 +47,10 @@ export function findOrigins({ settings, violations, notes }: KafkaCheckerState, 
 
 const placeOf = ({ batch, index }: Sent): ObservedRecord | undefined => batch.entries[index]
 
-/** Marks batches with the same value. If too few were read, the last acknowledged count as unread, because they fit the most offsets. */
+/**
+ * Marks batches that have the same value. If fewer such records were `read` than acknowledged, the batches that were
+ * acknowledged last count as the unread ones (`surplus`), because they fit the most offsets.
+ */
 function markAlike(candidates: readonly Sent[], read: number): void {
   for (const { batch } of candidates) batch.likeness = "alike"
   const required = [...new Set(candidates.map(({ batch }) => batch))].filter(
@@ -88,6 +91,7 @@ function findRecords({ batches }: PartitionHistory, values: ReadonlyMap<string, 
  */
 function newMatcher(candidates: readonly Sent[]): (entry: ObservedRecord) => Sent | undefined {
   const byOffset = new Map<number, Sent>()
+  // In reverse, so that the first of several records at one offset stays in the map.
   for (const one of candidates.toReversed()) if (isPinned(one.batch)) byOffset.set(one.batch.claimed + one.index, one)
   const repeated = candidates.find(({ batch }) => batch.mayRepeat)
   const free = candidates.filter(({ batch }) => !isPinned(batch)).reverse()
@@ -103,14 +107,16 @@ function explainOrphan(entry: ObservedRecord, all: readonly Sent[]): Omit<KafkaV
   const { by, read } = entry
   const property = "consumers-read-what-was-sent"
   const [first] = all
-  // Its transaction is committed all the same, if a reader sees it.
+  // The entry gets its only possible batch despite the violation, because a read of it still shows that the batch's
+  // transaction is committed.
   if (first !== undefined && all.length === 1) Object.assign(entry, first)
   if (first === undefined || first.batch.sentAt > endOf(by))
     return { property, anomaly: first && "G1c-realtime", matters: [by] }
   const written = all.find(({ batch }) => !isRefused(batch) && batch.sentAt <= endOf(by))
   if (written === undefined) return { property, anomaly: "G1a", matters: [first.batch.place, by] }
   const original = placeOf(written)
-  // A record that is read at another offset is doubled, not lost.
+  // The original counts as read, so that a record which is read at another offset is reported as a duplicate, and not as
+  // lost.
   if (original !== undefined) original.read ??= read
   return { property: "records-appear-once", anomaly: "duplicate", matters: [written.batch.place, original?.by, by] }
 }

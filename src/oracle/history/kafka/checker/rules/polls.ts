@@ -65,6 +65,7 @@ export function checkUnseen(
   polls: readonly { readonly poll: LastPoll; readonly from: number }[],
 ): void {
   const unread = log.visible.filter(isUnread)
+  // One violation is enough, and it names the last poll that shows it.
   for (const { poll, from } of polls.toReversed()) {
     const entry = findFirstInRange(unread, Math.max(from, log.partition.start))
     if (

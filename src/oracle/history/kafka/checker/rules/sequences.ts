@@ -32,6 +32,7 @@ export function checkSequences(log: SortedLog, isComplete: boolean): void {
     string,
     { readonly entry: AttributedRecord; readonly numbers: Numbers; readonly free: number }
   >()
+  /** The numbers of the records that may have been written, and have no entry in the log. */
   const unplaced = new Set<string>()
   for (const batch of partition.batches)
     for (const [index, entry] of batch.entries.entries()) {

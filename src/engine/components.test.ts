@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { hashRow, newInterner, rowKey } from "./components.ts"
+import { newInterner, rowKey } from "./components.ts"
 import { initialState } from "./walk.ts"
 
 type Parts = { readonly one: unknown; readonly each: Readonly<Record<string, unknown>> }
@@ -47,7 +47,7 @@ test("entries come and go, and the row says which there are", () => {
   expect(keyOf(all, { one: 0, each: {} })).toBe(none)
   expect(all.slots).toEqual(["one", "each.x", "each.y"])
   expect(all.row({ one: 0, each: { y: 0 } })).toEqual([1, 0, 1])
-  expect(hashRow([1, 2, 0])).toBe(hashRow([1, 2]))
+  expect(rowKey([1, 2, 0])).toBe(rowKey([1, 2]))
 })
 
 test("one frozen record under two keys is two components", () => {

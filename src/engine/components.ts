@@ -101,23 +101,6 @@ export function rowKey(row: StateRow): string {
   return key
 }
 
-/** A 53-bit hash. Different rows may have the same one. */
-export function hashRow(row: StateRow): number {
-  let low = 0xdeadbeef
-  let high = 0x41c6ce57
-  for (let slot = 0, length = usedLength(row); slot < length; slot += 1) {
-    const id = row[slot] as number
-    low = Math.imul(low ^ id, 0x9e3779b1)
-    high = Math.imul(high ^ id, 0x5f356495)
-    low ^= low >>> 15
-    high ^= high >>> 13
-  }
-  low = Math.imul(low ^ (low >>> 16), 0x85ebca6b) ^ Math.imul(high ^ (high >>> 13), 0xc2b2ae35)
-  high = Math.imul(high ^ (high >>> 16), 0x85ebca6b) ^ Math.imul(low ^ (low >>> 13), 0xc2b2ae35)
-  // 21 bits of `high` and 32 of `low` make the 53 bits that a number can hold exactly.
-  return (high & 0x1fffff) * 0x100000000 + (low >>> 0)
-}
-
 function usedLength(row: StateRow): number {
   let length = row.length
   while (length > 0 && row[length - 1] === 0) length -= 1

@@ -27,8 +27,8 @@ export function unless<S>(given: Property<S>, isExempt: (state: S) => boolean): 
       const { whenever, eventually } = property
       return {
         ...property,
-        whenever: whenever === "initially" ? whenever : (state) => !isExempt(state) && whenever(state),
-        eventually: (state) => isExempt(state) || eventually(state),
+        whenever: whenever === "initially" ? whenever : (state, member) => !isExempt(state) && whenever(state, member),
+        eventually: (state, member) => isExempt(state) || eventually(state, member),
       }
     }
     default:

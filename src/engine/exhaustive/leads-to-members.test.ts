@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { action, checkLeadsToRun, exhaustive, leadsTo, type Model } from "../index.ts"
+import { action, checkLeadsToRun, exhaustive, leadsTo, type Model, unless } from "../index.ts"
 
 type State = { waiting: string[] }
 
@@ -38,6 +38,12 @@ test("a property must hold for each member, and a violation names it", () => {
   const { violation } = exhaustive(serving(["a"]), [property])
   expect(violation?.where).toEqual({ member: "b", waitingSinceStep: 1 })
   expect(checkLeadsToRun(serving(["a"]), servedAmong(["a"]), { steps: violation?.steps ?? [], loop: [] })).toBeNull()
+})
+
+test("an exemption keeps the members apart", () => {
+  const property = unless(servedAmong(["a", "b"]), () => false)
+  expect(exhaustive(serving(["a", "b"]), [property]).verdict).toBe("holds")
+  expect(exhaustive(serving(["a"]), [property]).violation?.where).toMatchObject({ member: "b" })
 })
 
 test("a member that never waits makes it unreached", () => {

@@ -139,6 +139,14 @@ test("a final read may come in pages, and need not show what was deleted or is a
   expect(outcomeOf([asks, sent, { process: "reader", type: "ok", records: [] }])).toBe("passed")
 })
 
+test("a deletion up to the high watermark takes all that was sent before it, whatever else has taken offsets", () => {
+  const others = { otherProducers: true }
+  const sent = [wrote("ann", "a", 5), wrote("ann", "b", 9)]
+  const deletes = does("admin", "delete-records", { partition: "t-0", offset: -1 })
+  expect(outcomeOf([sent, deletes, fetched("", final)], others)).toBe("passed")
+  expect(outcomeOf([sent, deletes, wrote("ann", "c", 12), fetched("", final)], others)).toBe(lost)
+})
+
 test("a broker notes the high watermark before it reads, so records may lie above it", () => {
   const sent = [wrote("ann", "a", 0), wrote("ann", "b", 1, { acks: 1 }), fetched("0a 1b", { highWatermark: 1 })]
   expect(outcomeOf(sent)).toBe("passed")

@@ -10,6 +10,15 @@ const numbered = create("/p/n", { sequential: true })
 const name = (number: number) => `/p/n${String(number).padStart(10, "0")}`
 const propertyOf = (events: readonly Event[]) => judge(events, empty).violation?.property
 
+test.each([
+  [{}, 1, "passed"],
+  [{}, 0, "violated"],
+  [{ version: 3 }, 4, "passed"],
+  [{ version: 3 }, 7, "violated"],
+])("a write with %j to a node of unknown version that returns version %i is %s", (condition, version, expected) => {
+  expect(verdict(done(0, { f: "set", path: "/a", value: "new", ...condition }, { version }))).toBe(expected)
+})
+
 describe("sequential names", () => {
   const gone = [...parent, ...done(0, numbered, { path: name(3) }), ...done(0, remove(name(3)))]
 

@@ -13,15 +13,10 @@ import { lengthOf } from "./facts.ts"
 import { newGroupTracker } from "./groups.ts"
 import { newLeaderTracker } from "./leaders.ts"
 import { newNotes } from "./notes.ts"
-import {
-  deletionsOf,
-  type KafkaCheckerState,
-  onDeletionResponse,
-  type PartitionHistory,
-  partitionOf,
-} from "./partition.ts"
+import { deletionsOf, type KafkaCheckerState, onDeletionResponse, type PartitionHistory } from "./partition.ts"
 import { newProducerTracker } from "./producers.ts"
 import { recordFetch } from "./reads.ts"
+import { newRecordDeletions } from "./record-deletions.ts"
 import { checkAll } from "./rules/index.ts"
 import { newTransactionTracker } from "./transactions.ts"
 import { createFindings, newViolations } from "./violations.ts"
@@ -49,6 +44,7 @@ export function newKafkaChecker(
     deletions: new Map(),
   }
   const producers = newProducerTracker(cluster)
+  const recordDeletions = newRecordDeletions(cluster)
   const transactions = newTransactionTracker(notes)
   const consumers = newConsumerTracker(cluster)
   const groups = newGroupTracker(cluster)
@@ -70,11 +66,7 @@ export function newKafkaChecker(
     else if (f === "commit-offsets") groups.commits(line, undefined)
     else if (f === "send-offsets") groups.commits(line, transactions.openFor(event))
     else if (f === "delete-topic") deletionsOf(cluster, event.topic as string).push([number])
-    else if (f === "delete-records") {
-      const partition = partitionOf(cluster, event.partition as string)
-      // A request without an offset deletes up to the end of the log, for which the number of sent records stands.
-      partition.start = Math.max(partition.start, event.offset ?? partition.sent)
-    }
+    else if (f === "delete-records") recordDeletions.onRequest(line)
   }
 
   function onResponse(line: HistoryLine<KafkaEvent>, request: KafkaEvent, by: OperationLines): void {
@@ -95,6 +87,7 @@ export function newKafkaChecker(
     else if (f === "seek") consumers.onSeek(request, event, by)
     else if (f === "commit" || f === "abort") transactions.onEndResponse(request, event, by)
     else if (f === "commit-offsets" || f === "send-offsets") groups.onCommitResponse(event, by)
+    else if (f === "delete-records") recordDeletions.onResponse(line, by)
     else if (f === "delete-topic")
       onDeletionResponse(cluster, request.topic as string, by, classifyWrite(line) === "not written")
     else if (event.type === "ok") onSuccess(line, request, by)
@@ -127,6 +120,7 @@ export function newKafkaChecker(
       return true
     },
     end(isWhole) {
+      recordDeletions.end()
       const isChecked = unlessStopped(() => {
         checkAll({ cluster, transactions, consumers, offsets: groups.all(), isWhole, checkTime })
         return true

@@ -33,6 +33,8 @@ export function tryWrite(context: TreeWriteContext, part: OrderingWrite): boolea
   const { tree } = context
   const { write, shown } = part
   const node = tree.nodeAt(part.path ?? context.nameFor(write))
+  // A write of data always raises the version.
+  if (write.f === "set" && shown?.version === 0) return false
   const precondition = writePrecondition(part, node.path)
   if (!tree.requires(node, precondition)) return false
   if (write.f === "check") return true

@@ -34,6 +34,7 @@ export function noteNewProcess(it: Subject): void {
   delete history.refusals[it.name]
 }
 
+/** Whether the process has ended and may have left its member in the group. A static member stays even after a close. */
 function hasEndedSilently({ draft, name, settings }: Subject): boolean {
   const status = draft.consumers[name]?.status
   return status === "crashed" || status === "failed" || (status === "closed" && settings.instanceId !== undefined)
@@ -89,6 +90,7 @@ export function hasSubscriber(group: GroupMetadata | null, partition: PartitionN
 
 type Cause = (setup: GroupSetup, state: GroupModelState, name: string, members: readonly MemberIdentity[]) => boolean
 
+/** Whether another consumer, or an earlier process of this one, is a member with its instance id. */
 const hasRival: Cause = ({ config }, state, name, members) =>
   members.some(
     ({ memberId, instanceId }) =>
@@ -96,6 +98,7 @@ const hasRival: Cause = ({ config }, state, name, members) =>
       (consumerOf(memberId) !== name || isOfFormerProcess(state, memberId)),
   )
 
+/** By fatal error: whether the group gives the coordinator a legitimate cause to send it to a consumer. */
 const causes: Readonly<Record<string, Cause>> = {
   FENCED_INSTANCE_ID: hasRival,
   UNRELEASED_INSTANCE_ID: hasRival,

@@ -1,3 +1,4 @@
+/** Maps the names of Kafka's settings for consumer groups to the model's configuration. */
 import { withOtherKeys } from "../broker/known-settings/table.ts"
 import { assignorNames } from "./config.ts"
 
@@ -8,7 +9,10 @@ const classes = {
   "cooperative-sticky": "CooperativeSticky",
 }
 
-/** Each assignor by librdkafka's name and by Java's class, alone and in a list of two. */
+/**
+ * The accepted values of partition.assignment.strategy, each with the model's value. An assignor is spelt as Java's
+ * class, without or with its package, or by librdkafka's name (the prefix null). It stands alone or in a list of two.
+ */
 const strategies = ["", "org.apache.kafka.clients.consumer.", null].flatMap((prefix) => {
   const spelled = (name: keyof typeof classes): string =>
     prefix === null ? name : `${prefix}${classes[name]}Assignor`.toLowerCase()
@@ -72,9 +76,10 @@ const own = [
   ]),
 ]
 
-/** The same with the other settings of Kafka, which a result only names. */
+/** The entries above, and Kafka's other settings, which are accepted but not modelled. */
 export const groupSettings = withOtherKeys(own, ["kafka", "group", "consumers.*"])
 
+/** The features that the profile of a release before `since` rejects. A feature is in use if `path` is set, or has `value`. */
 export const newerGroupFeatures = [
   {
     path: ["consumers", "*", "assignors"],

@@ -60,7 +60,7 @@ export const transactionsSection = z.strictObject({
   ...fixChoices,
 })
 
-/** The same in a cluster without ZooKeeper, whose `transaction.version` can change. */
+/** The section `transactions` in a cluster without ZooKeeper, whose `transaction.version` can change. */
 export const transactionsWithVersions = transactionsSection.extend(versionChangeChoices)
 
 export type TransactionRules = z.output<typeof transactionsSection> & Partial<z.output<typeof transactionsWithVersions>>

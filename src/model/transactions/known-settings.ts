@@ -7,6 +7,10 @@ import type { SettingFacts, SettingOutcome } from "../broker/known-settings/fact
 import { kafkaSettings, listUnusedKeys, withOtherKeys } from "../broker/known-settings/table.ts"
 import { resolveInternalTopics } from "../broker/known-settings/topic-defaults.ts"
 
+/**
+ * `values` maps Kafka's values to the model's, and `unused` lists those that are accepted but change nothing. `combine`
+ * works out what follows from a setting together with the others.
+ */
 const inTransactions = [
   { name: "transactional.id", is: "transactions.transactionalId", says: "write `transactions.transactionalId`" },
   {
@@ -109,7 +113,7 @@ export const settingsOnReplicas = [
   ...unused,
 ]
 
-/** The same for the model `transactions`. */
+/** Kafka's names for those settings in the model `transactions`, which has no replicas. */
 export const settingsOnOneLog = withOtherKeys(
   inBothParts([
     ...inTransactions,
@@ -122,7 +126,7 @@ export const settingsOnOneLog = withOtherKeys(
   ["kafka", "transactions"],
 )
 
-/** The same with ZooKeeper. */
+/** The entries of `settingsOnReplicas` for a cluster with ZooKeeper, which has no transaction.version 2. */
 export const settingsBeforeKip890 = settingsOnReplicas.map((setting) =>
   setting.name === "transaction.version"
     ? {

@@ -87,7 +87,10 @@ export const findDueTimer = (
       ),
   )
 
-/** The timer of a revocation removes a silent member just as its session does, so it needs no step of its own. */
+/**
+ * One action for each kind of timeout. The revocation timer of KIP-848 has none, because it removes a silent member
+ * just as the member's session timeout does.
+ */
 export function timeoutActions(setup: GroupSetup): readonly Action<GroupModelState>[] {
   const timeout = (name: string, timers: readonly Omit<TimerChoice, "broker">[]) =>
     action<GroupModelState, TimerChoice>(name, {

@@ -87,6 +87,7 @@ export function prepareJoin(it: ConsumerProcess): void {
     )
 }
 
+/** Sends nothing if the generation was reset since `prepareJoin`. The next poll then prepares the join again. */
 export function sendJoin(it: ConsumerProcess): void {
   const { own } = it
   if (!own.isPrepared) return

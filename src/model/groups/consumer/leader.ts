@@ -14,7 +14,10 @@ import { without } from "../state.ts"
 import { claimsLastAssignedGeneration, failsAtOldClaim, keepsRivalClaims } from "./classic.variants.ts"
 import type { ConsumerProcess, ConsumerView } from "./process.ts"
 
-/** What a classic member claims in its JoinGroup. A sticky one names its last assignment, although it has given that up. */
+/**
+ * What a classic member claims in its JoinGroup. A sticky one names its last assignment, although it has given that up.
+ * kafkajs names no generation, so its metadata has −1.
+ */
 export function buildProtocols(it: ConsumerView): readonly MemberProtocol[] {
   const { own, settings } = it
   return assignorsOf(settings).map((name) => {
@@ -45,6 +48,7 @@ export function assignAsLeader(
     }))
   own.watched = filterSubscribed(partitionsIn(state.ends), all)
   if (skipAssignment) return []
+  // A member keeps its claim to a partition only if every rival claim is of an earlier generation.
   const wins = (member: (typeof all)[number], partition: PartitionName): boolean =>
     all.every(
       (one) =>

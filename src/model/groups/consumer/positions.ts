@@ -109,7 +109,11 @@ export const buildOffsetFetch = ({ requireStable }: GroupSetup, { own, settings 
   ...(requireStable && { requireStable }),
 })
 
-/** A partition starts at its committed offset. auto.offset.reset applies only if there is none (updateFetchPositions). */
+/**
+ * A partition starts at its committed offset. auto.offset.reset applies only if there is none (updateFetchPositions).
+ * Java commits every position, so with auto-commit a position from a reset counts as uncommitted. A failed response has
+ * no `offsets`, and `noteStart` then gets undefined in place of the committed offset.
+ */
 export function handleOffsetFetchResponse(
   it: ConsumerProcess,
   { partitions }: OffsetFetch,

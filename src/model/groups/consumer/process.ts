@@ -88,7 +88,7 @@ export const revoke = ({ settings }: ConsumerView, partitions: readonly Partitio
         [true, { does: "revoked", partitions }],
       )
 
-/** The automatic commit before a rebalance, and at the end. */
+/** The automatic commit before a rebalance, and when the consumer closes. */
 export const lastCommit = ({ settings, own, rules }: ConsumerView): ConsumerTask[] =>
   selectWhere<ConsumerTask>([settings.autoCommit && !skipsLastCommit(rules), { does: "commit", partitions: own.owned }])
 

@@ -64,7 +64,10 @@ export const protocolOf = ({ settings }: ConsumerView): (typeof protocols)[keyof
 export const isCallback = (task: ConsumerTask | undefined): boolean =>
   task?.does === "assigned" || task?.does === "revoked" || task?.does === "lost"
 
-/** Runs the application's thread until it needs time: in a handler, in a callback, or for a response. */
+/**
+ * Runs the application's thread until it needs time: in a handler, in a callback, or for a response. kafkajs has no
+ * rebalance callbacks, so those tasks end at once.
+ */
 function runThread(it: ConsumerProcess): void {
   const { own } = it
   while (own.tasks[0] !== undefined) {
@@ -124,7 +127,10 @@ export function endTask(it: ConsumerProcess): void {
   }
 }
 
-/** Takes the first response of the connection. A request without one has failed. */
+/**
+ * Takes the first call of the connection. A call without a response was lost, and is handled like NOT_COORDINATOR. The
+ * response to a classic consumer's commit goes to two handlers, because its error can also end the generation.
+ */
 export function receive(it: ConsumerProcess): void {
   const [call, ...rest] = it.connection.calls
   it.connection.calls = rest

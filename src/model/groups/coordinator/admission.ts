@@ -25,6 +25,7 @@ export function validateGroupRequest(
   return fits ? null : { error: "INVALID_SESSION_TIMEOUT" }
 }
 
+/** Only in version 0 of the request may a joining member leave its id empty, for the coordinator to generate. */
 function validateHeartbeat(groupId: string, request: ConsumerGroupHeartbeat): GroupResponse<never> | null {
   const { memberId, memberEpoch, instanceId, profile, isFull, owned } = request
   const invalid = (message: string): GroupResponse<never> => ({ error: "INVALID_REQUEST", message })

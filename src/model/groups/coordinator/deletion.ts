@@ -77,7 +77,10 @@ function topicsInUse(codec: ConsumerCodec, group: GroupMetadata): readonly Topic
   return group.topics === undefined ? readTopics(codec, group) : group.topics
 }
 
-/** ClassicGroup.computeSubscribedTopics. */
+/**
+ * The topics of all members, or null if a subscription is unreadable. It reads only the fields of version 0, which has
+ * the topics (ClassicGroup.computeSubscribedTopics).
+ */
 function readTopics(
   codec: ConsumerCodec,
   { members, protocolName }: ClassicGroupMetadata,
@@ -105,7 +108,10 @@ export function deleteTopicOffsets(op: GroupOperation, store: OffsetStore<unknow
   return null
 }
 
-/** Members must revoke the deleted partitions, even if a new topic has taken their names. */
+/**
+ * Members must revoke the deleted partitions, even if a new topic has taken their names. So they are renamed after the
+ * id of their topic, as in `#7-0`.
+ */
 function markDeleted(group: ConsumerGroupMetadata, { topics, ids }: TopicsDeleted): void {
   function mark(one: PartitionName): PartitionName {
     const at = topics.indexOf(topicOf(one))

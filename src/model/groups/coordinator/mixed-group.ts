@@ -48,6 +48,8 @@ export function joinConsumerGroup(op: GroupOperation, group: ConsumerGroupMetada
   if (subscription === null) return "INCONSISTENT_GROUP_PROTOCOL"
 
   const { topics, owned, rackId } = subscription
+  // A downgrade makes this epoch the generation, even if `updateSubscription` raises it. The empty `regex` below ends a
+  // subscription by pattern, which a static member may have inherited from its predecessor.
   const { groupEpoch } = group
   const old = { ...member }
   member.protocols = protocols

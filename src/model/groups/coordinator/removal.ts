@@ -7,7 +7,10 @@ import { rebalance, removeFromClassic } from "./rebalance.ts"
 import type { GroupError } from "./requests.ts"
 import { raiseGroupEpoch } from "./subscription.ts"
 
-/** LeaveGroup in a group of either type, with one rebalance for all. Returns the error of each member (classicGroupLeave). */
+/**
+ * LeaveGroup in a group of either type, with one rebalance for all. Returns the error of each member
+ * (classicGroupLeave). An administrator names a static member by its instance id alone, with an empty member id.
+ */
 export function removeMembers(op: GroupOperation, leaving: readonly MemberIdentity[]): readonly GroupError[] {
   const { group } = op
   if (group === null) return leaving.map(() => "UNKNOWN_MEMBER_ID")

@@ -10,7 +10,10 @@ import { completeJoin, hasAllJoined, isInInitialDelay, rebalance, removeFromClas
 import { fenceMembers } from "./removal.ts"
 import type { GroupError, GroupInput, GroupTimeout } from "./requests.ts"
 
-/** The timers that follow from the state of a group. Its entry has the others. */
+/**
+ * The timers that follow from the state of a group, each with the members that it waits for. Kept timers are not among
+ * them.
+ */
 export function listTimers(group: GroupMetadata | null): readonly GroupTimeout[] {
   const timeout = (timer: GroupTimeout["timer"], ...memberIds: string[]): GroupTimeout => ({
     kind: "Timeout",

@@ -5,7 +5,10 @@ import { keepsOrderOfVotes } from "./old-coordinator.variants.ts"
 /** A new HashMap of Java has so many buckets, until it has 13 keys. */
 const buckets = 16
 
-/** Kafka counts the votes in a HashMap, so a tie goes to the name in the lowest bucket. */
+/**
+ * Kafka counts the votes in a HashMap, so a tie goes to the name in the lowest bucket. This computes Java's
+ * String.hashCode, and then the bucket as HashMap does.
+ */
 function bucketOf(name: string): number {
   let hash = 0
   for (let at = 0; at < name.length; at += 1) hash = (Math.imul(hash, 31) + name.charCodeAt(at)) | 0

@@ -15,7 +15,10 @@ export function describeClients(config: GroupsConfig): readonly string[] {
   ]
 }
 
-/** A consumer can fail before the first step of a run, where no goal sees it. */
+/**
+ * Names the consumers whose settings keep them out of the group. Such a consumer can fail while the initial state is
+ * built, so that no step of a run shows it.
+ */
 function describeConflicts(config: GroupsConfig): readonly string[] {
   const { consumers, group } = config
   const names = Object.keys(consumers).sort()
@@ -27,6 +30,7 @@ function describeConflicts(config: GroupsConfig): readonly string[] {
     if (shareAssignor(config, [...members, name])) members.push(name)
     else refused.push(name)
   }
+  // A dynamic member gets its index in place of an instance id, so that it has no rival.
   const places = first.map((name, at) => consumers[name]?.instanceId ?? at)
   const rivals = first.filter((_, at) => places.filter((place) => place === places[at]).length > 1)
   return [

@@ -24,6 +24,7 @@ const violationTemplates: Readonly<Record<string, string>> = {
   "groups-settle": "{what}",
 }
 
+/** Undefined for a property without a template, because `where` has no field that could fill `{none}`. */
 export const describeGroupViolation = (where: Where, property: string): string | undefined =>
   fillTemplate(violationTemplates[property] ?? "{none}", where)
 

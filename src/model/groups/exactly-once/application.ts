@@ -149,7 +149,8 @@ type Condition = (setup: ExactlyOnceSetup, it: ConsumerView, partition: Partitio
 /**
  * When the application holds its consumer back, by the consumer's action. It subscribes after `initTransactions()`. A
  * retry that the coordinator would refuse is no step, because otherwise the states would never end. A condition returns
- * true to disable its action. Broker 0 is the only group coordinator.
+ * true to disable its action. Broker 0 is the only group coordinator. The check before a poll is about the member and
+ * the partition, so its offset 0 is only a placeholder.
  */
 export const waitConditions: Readonly<Record<string, Condition>> = {
   Rebalance: (setup, it) => producerIn(setup, it).identity === null,

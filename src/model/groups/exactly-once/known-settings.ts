@@ -1,3 +1,4 @@
+/** Maps the names of Kafka's settings to the configuration of the model `exactly-once`. */
 import { withOtherKeys } from "../../broker/known-settings/table.ts"
 import { settingsOnOneLog } from "../../transactions/known-settings.ts"
 import { groupSettings } from "../known-settings.ts"
@@ -11,6 +12,7 @@ const ofGroup = [
   "heartbeat.interval.ms",
 ]
 
+/** The settings that a user cannot change in this model, each with the reason. */
 const fixed = {
   "enable.auto.commit": "the application commits its offsets only in transactions",
   "auto.offset.reset": "the application starts at the earliest record",
@@ -34,5 +36,5 @@ const own = [
   ),
 ]
 
-/** The same with the other settings of Kafka, which a result only names. */
+/** The entries above, and Kafka's other settings, which are accepted but not modelled. */
 export const exactlyOnceSettings = withOtherKeys(own, ["kafka", "group", "consumers.*"])

@@ -58,7 +58,11 @@ const logs: TransactionLogs = {
   },
 }
 
-/** A group and transactions that share `__consumer_offsets`. */
+/**
+ * A group and transactions that share `__consumer_offsets`. The empty `members` turns off the simplified group of the
+ * transactions model. In its place, `checkOffsets` asks this group's coordinator about each TxnOffsetCommit, and
+ * `onEnd` tells the application how its transaction has ended.
+ */
 export function createExactlyOnceSetup(config: ExactlyOnceConfig): ExactlyOnceSetup {
   const names = Object.keys(config.consumers).sort()
   const requireStable = config.transactions.pendingOffsets === "awaited"

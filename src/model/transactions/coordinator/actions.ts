@@ -111,7 +111,8 @@ export const coordinatorActions = (transactions: TransactionSetup): readonly Act
 
 /**
  * The coordinator's decision about a request. A `TxnProduce` stands for a partition leader's request to verify that
- * record. With KIP-890 that request also adds the partition to the transaction.
+ * record. With KIP-890 that request also adds the partition to the transaction. Only KIP-98 producers send
+ * AddPartitionsToTxn themselves.
  */
 export function decideRequest(context: TxnDecisionContext, request: CoordinatorRequest | TxnProduce): TxnDecision {
   switch (request.kind) {

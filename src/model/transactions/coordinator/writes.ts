@@ -86,6 +86,7 @@ export function applyDecision(
     if (call !== null) respondAsCoordinator(transactions, draft, call, answer)
     return
   }
+  // If the decision has used `freshId`, that producer id is now taken.
   const newestId = write?.nextId ?? write?.producerId ?? 0
   if (newestId > draft.issued.producerIds) draft.issued.producerIds = newestId
   const version = versionAt(draft, broker)

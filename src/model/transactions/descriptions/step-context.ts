@@ -18,7 +18,7 @@ export interface TxnStepContext {
   readonly name: CallName
   /** The broker that acts. */
   readonly broker: BrokerId
-  /** The same as the timeline names it. */
+  /** That broker as the timeline names it: `noBroker` if the model hides its brokers. */
   readonly shown: BrokerId
 }
 

@@ -66,7 +66,7 @@ export function membershipActions(transactions: TransactionSetup): readonly Acti
         isSubscribed(state, member) && (writable(state, broker)?.owner ?? member) !== member,
       effect: assign,
     }),
-    // The same needs no budget where nobody would read otherwise.
+    // Once the owner has left, nobody would read the input, so this rebalance needs no budget.
     action<TransactionalState, MemberAndCoordinator>("ReplaceOwner", {
       kind: "healing",
       cites: ["offsets.membership"],

@@ -84,7 +84,10 @@ export function noteCoordinator(
     own.coordinatorEpoch = leaderEpoch
 }
 
-/** Whether a commit continues waiting although its coordinator's leadership has ended (KAFKA-20634). A crash always ends it. */
+/**
+ * Whether a commit continues waiting although its coordinator's leadership has ended (KAFKA-20634). A crash always ends
+ * it: with replicas, a broker `connects` to itself only while it serves requests.
+ */
 export const outlivesLeadership = (
   { logs, rules }: TransactionSetup,
   state: TransactionalView,

@@ -60,8 +60,9 @@ const uncommitted = ({ logs }: Visible<OneLogCluster>, partition: PartitionName)
   (logs[partition]?.entries.length ?? 0) - (logs[partition]?.highWatermark ?? 0)
 
 /**
- * Before anything has happened, a new leader changes only the number of the epoch. Such changes are left out, so that random runs keep
- * theirs for the moments that matter.
+ * Before anything has happened, a new leader changes only the number of the epoch. Such changes are left out, so that
+ * random runs keep theirs for the moments that matter. At the start, the coordinator's log has one record for each id,
+ * from its first InitProducerId.
  */
 const isInUse = ({ ids }: TransactionSetup, state: Visible<OneLogCluster>, partition: PartitionName): boolean =>
   state.issued.transactions > 0 ||

@@ -79,8 +79,9 @@ export function checkRecord(
 }
 
 /**
- * A marker of KIP-890 has a higher epoch than the records of its transaction. So one with the epoch of an open transaction is a
- * late copy of the marker before (ProducerAppendInfo.checkProducerEpoch and checkCoordinatorEpoch, KIP-1228).
+ * A marker of KIP-890 has a higher epoch than the records of its transaction. So one with the epoch of an open
+ * transaction is a late copy of the marker before (ProducerAppendInfo.checkProducerEpoch and checkCoordinatorEpoch,
+ * KIP-1228). The exception is `maxEpoch`, which no marker can exceed.
  */
 export function checkMarker(
   rules: TransactionRules,

@@ -36,7 +36,10 @@ export function initialise(
 /** How an application ends a transaction. With `open`, it decides later. */
 export type PlannedEnd = TxnResult | "open"
 
-/** An application begins a transaction, in which it makes these writes one after another, and then commits or aborts. */
+/**
+ * An application begins a transaction, in which it makes these writes one after another, and then commits or aborts.
+ * While the end is `undecided`, the transaction's `result` is only a placeholder.
+ */
 export function begin(
   transactions: TransactionSetup,
   draft: Draft<TransactionalState>,

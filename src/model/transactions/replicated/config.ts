@@ -99,7 +99,7 @@ export const transactionsWithKraft = section
   .optional()
   .describe(about)
 
-/** The same for the model `cluster`. ZooKeeper mode ended with Kafka 3.9. */
+/** The key `transactions` of the model `cluster`. ZooKeeper mode ended with Kafka 3.9. */
 export const transactionsWithZooKeeper = section
   .extend({
     version: choice(
@@ -127,7 +127,7 @@ export const budgetsOfTransactions = Object.fromEntries(
   ]),
 ) as Record<TransactionBudget, ReturnType<typeof optionalBudget>>
 
-/** The same with KRaft. */
+/** With KRaft there is one more budget, because only there can transaction.version change. */
 export const budgetsOfTransactionsWithKraft = {
   ...budgetsOfTransactions,
   transactionVersionChanges: optionalBudget(`${aboutVersionChanges}.`, { onlyWith: { transactions: true } }),

@@ -25,7 +25,11 @@ const isOfTransactions = (where: Where): boolean =>
   ["transaction", "id", "producer", "producers", "marker", "member", "owner", "input"].some((name) => name in where) ||
   ("offset" in where && ("what" in where || !("partition" in where)))
 
-/** The timeline of a cluster with that of its transactions. If they violate a property, the brokers' columns show the coordinator's log. */
+/**
+ * The timeline of a cluster with that of its transactions. If they violate a property, the brokers' columns show the
+ * coordinator's log. The column `coordinator` is then emptied. Of the cluster's lines about appends, only those of
+ * plain records (`r1`) are kept, because the timeline of transactions tells its own.
+ */
 export function createReplicatedTimeline(
   transactions: TransactionSetup,
   cluster: Story<ReplicatedTxnState>,

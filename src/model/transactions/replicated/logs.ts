@@ -66,6 +66,8 @@ export function replicaLogs<S extends DataPlane>(
     const replica = state.replicas[replicaName(broker, partition)]
     return replica?.leadership && isOriginal(partition, replica) && isServing(state, broker) ? replica : null
   }
+  // Only used if a user's function replaces the rule `acknowledge`. `applyRule` calls that function, and gives it the
+  // last argument as the original rule.
   function acknowledges(
     state: Visible<ReplicatedTxnState>,
     broker: BrokerId,

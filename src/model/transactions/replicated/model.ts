@@ -57,7 +57,10 @@ export function replicatedTransactions<S extends DataPlane>(
   )
 }
 
-/** Adds transactions to a cluster that starts cold. The first producers get their ids while the cluster comes to rest. */
+/**
+ * Adds transactions to a cluster that starts cold. The first producers get their ids while the cluster comes to rest.
+ * So `withFirstProducers` gets no actions to run, and only sends their requests.
+ */
 export function withTransactions<S extends DataPlane>(
   cluster: Model<S>,
   kafka: Kafka,

@@ -52,8 +52,15 @@ export function loadIncident(document: SpecDocument, options: LoadOptions): Inci
   return toTrace(plan, run, description.property ?? run.violations[0]?.property)
 }
 
-/** With ZooKeeper, another choice of brokers can have another controller. */
+/**
+ * The most runs that reduce the cluster again. One may not be enough: with ZooKeeper, a model with other brokers can
+ * have another controller, so that the same event hits another broker.
+ */
 const roundsMax = 3
 
+/**
+ * Whether the reduced model lacks a stand-in for what the events have really hit. If partitions are `missing` because
+ * the model has no room for them, it is not reduced again.
+ */
 const lacksStandIns = ({ isCutShort, last }: IncidentRun): boolean =>
   !isCutShort && last.setup.reduction?.missing.length === 0 && standInsOf(last)?.isComplete === false

@@ -100,7 +100,8 @@ function listOfPartition(
       `The storage of all brokers of ${partition} is ephemeral`,
       [[write], ...each("crash", replicas), ...each("lose-disk", replicas.toReversed())],
     ),
-    // The followers have the record, and the leader has not yet acknowledged it.
+    // Each follower fetches once, and the race stops before the next fetch. So the followers have the record, but the
+    // leader has not yet acknowledged it.
     ...when(
       isReplicated && kafka.producer === "retries",
       "retriesWithoutIdempotence",

@@ -56,7 +56,8 @@ export function findSettingsLoss(
   const { budgets: _, ...config } = partAt(document.data, ["config"]) as { readonly budgets: unknown }
   const own = options.overrides.filter(({ path }) => path[0] !== "budgets")
   const acks = kafka.acks.includes("all") ? kafka.acks : (["all", ...kafka.acks] as KafkaConfig["acks"])
-  // What loses a record with acks=all does so with any other value.
+  // The scripts may write with acks=all even if the scenario does not, because a fault that loses such a record also
+  // loses one with weaker acks.
   const overrides = acks === kafka.acks ? own : [...own, toOverride(["kafka", "acks"], acks)]
   const start = scenario.model.initial as KafkaClusterState
   for (const { items, says, loss } of listWeakScripts({ ...kafka, acks }, start, ephemeral)) {

@@ -59,6 +59,7 @@ export function findOutageRemedy({ incident }: IncidentTrace, [timing]: Timings)
     return helps(enough)
   })
   if (!isFound) return { tried: enough.length > 0 ? [describe(enough)] : [], found: [] }
+  // Each change is dropped in turn if the others help without it.
   const least = enough.reduce((kept, change) => {
     const fewer = kept.filter((one) => one !== change)
     return helps(fewer) ? fewer : kept

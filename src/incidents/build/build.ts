@@ -63,7 +63,8 @@ export function buildIncident(resolved: ResolvedIncident): BuiltIncident {
   const events = selectEvents(description, ample.model)
   const reduction = known && (ample.reduction as Reduction | undefined)
   const setup = { model, config: ample.config, vocabulary, unsupported: listUnsupported(ample), reduction }
-  // Without that budget, a model has no list of members at all.
+  // A budget that the user has set is kept. `memberChanges` stays at least 1, because without that budget a model has
+  // no list of members at all.
   const least = (name: string): number =>
     isChosen(["budgets", name]) ? Number(partAt(config, ["budgets", name])) : Number(name === "memberChanges")
   const withSpentBudgets = (state: DrivenState): Trace =>

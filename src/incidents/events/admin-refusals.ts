@@ -174,6 +174,8 @@ function explainForTopic(state: KafkaClusterState, action: string, choice: Admin
   if (action === "DeleteTopic")
     return `the controller has not learned of topic ${topic} yet (UNKNOWN_TOPIC_OR_PARTITION)`
   if (isExpansionBlocked(state, topic)) return `topic ${topic} is being reassigned (REASSIGNMENT_IN_PROGRESS)`
+  // `state.replicas` has a key for each partition that the configuration allows, even before it exists. So this key
+  // shows whether the topic may get another partition.
   const next = replicaName(Number(Object.keys(state.brokers)[0]), partitionAt(topic, stored, stored.assignment.length))
   if (state.replicas[next] !== undefined) return tooFew
   return `topic ${topic} already has the partitions of kafka.topics.${topic}.expandsTo (INVALID_PARTITIONS)`

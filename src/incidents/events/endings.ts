@@ -1,6 +1,7 @@
 // Says for each event at which moment it has ended, which is when the next event of a list begins. The manual's table
 // of events is generated from it, and `examples.slow.test.ts` checks every event against it.
 
+/** The moments at which an event can end. They have nothing to do with the ending of a run. */
 export const endings = {
   stopped: "once the process has stopped",
   answered: "once the client has its response, or only a timeout or a fault could bring one",

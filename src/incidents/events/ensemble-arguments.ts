@@ -9,7 +9,7 @@ import { defineArgument, type WordArgument } from "./step-word.ts"
 
 type Draft = Pick<EventDraft<ZooKeeperState>, "state" | "config">
 
-/** A server's number, `observer` for the first observer, or by default the leader. */
+/** A server's number, `observer` for the first observer, or by default the leader. The observers have the highest numbers. */
 export function resolveServer({ state, config }: Draft, word = "leader"): number {
   if (word === "observer") {
     const observers = Number(partAt(config, ["zookeeper", "observers"]) ?? 0)

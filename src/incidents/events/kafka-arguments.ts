@@ -22,7 +22,10 @@ export type KafkaDraft = EventDraft<KafkaClusterState>
 
 export type KafkaWord = EventWord<KafkaClusterState>
 
-/** A topic stands for its partition 0. The default is the first topic in alphabetical order. */
+/**
+ * A topic stands for its partition 0. The default is the first topic in alphabetical order. FailDisk serves only as a
+ * list of names here and below, because its choices cover every partition of the configuration.
+ */
 export function resolvePartition(draft: KafkaDraft, word?: string): string {
   const all = listValues(draft, "FailDisk", "partition")
   const found =

@@ -200,7 +200,10 @@ function explainKeptRecords(state: KafkaClusterState, stored: CommittedPartition
   return `${partition} has no committed record that could be deleted`
 }
 
-/** Fails the request if a reassignment blocks new partitions. The model would take the step, and then write nothing. */
+/**
+ * Fails the request if a reassignment blocks new partitions. The model would take the step, and then write nothing.
+ * Only a request to the controller (`topicExpansion: asked`) is checked, and not an older tool's write to ZooKeeper.
+ */
 function requireExpandable(draft: KafkaDraft, topic: string): void {
   const isChecked = partAt(draft.config, ["kafka", "topicExpansion"]) === "asked"
   if (isChecked && isExpansionBlocked(draft.state, topic) && draft.canStep("ExpandTopic", { topic }))

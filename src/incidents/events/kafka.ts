@@ -94,11 +94,13 @@ const createVocabulary = (
   ],
   eventNeeds,
   timeouts,
+  // The topics start new, so that each first replica leads, and the history also keeps the records with acks=1.
   needs: { start: "created", "kafka.remembersAcks1": true },
   grain,
   applyStep,
   explainImpossible,
   focus(state, config) {
+    // A location that names any producer makes the timeline show the columns of transactions.
     if (hasTransactionEvents(config)) return { producer: 1 }
     const [only, other] = storedPartitions(state).filter(({ partition }) => !partition.startsWith("__"))
     return only === undefined || other !== undefined ? {} : { partition: only.partition }

@@ -39,6 +39,10 @@ const restartAtOnce: StepEvent<KafkaClusterState>["first"] = {
 
 const committedOffset = (state: object): number => (state as KraftCluster).metadataLog.committed
 
+/**
+ * The step's `keeps` is the last offset that the new controller has, and the event counts from the committed offset. A
+ * count of 0 is offered as no argument.
+ */
 const failOver: KafkaWord = {
   usage: "fail-over-controller [COUNT]",
   about:
@@ -76,7 +80,10 @@ const setVoters: KafkaWord = {
   },
 }
 
-/** A static quorum refuses the request, and the incident goes on. */
+/**
+ * A static quorum refuses the request, and the incident goes on. The argument is still resolved first, so that a wrong
+ * one is reported as invalid.
+ */
 function changeVoters(name: string, event: StepEvent<KafkaClusterState>): KafkaWord {
   const word = stepWord(name, event)
   return {

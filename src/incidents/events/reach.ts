@@ -20,7 +20,11 @@ const ofOneReplica = /^(reassign|move|shrink-isr|apply-retention|remove-replica)
 const listIds = (words: readonly unknown[]): number[] =>
   words.flatMap((word) => /^(?:broker)?(\d+)$/.exec(String(word))?.slice(1).map(Number) ?? [])
 
-/** Without a `draft`, roles such as `leader` are not known. */
+/**
+ * Says what an event can change. `reach` is its scope, and `does` is its text without the servers or the rack that it
+ * names. It `hits` some brokers and some `voters`, where 0 is a voter that is not known. `needs` are the brokers
+ * without which the model cannot run it. Without a `draft`, roles such as `leader` are not known.
+ */
 export function describeReach(event: PlannedEvent, draft?: KafkaDraft): ClusterEvent {
   const { text, isInList, isJoined, race, word } = event
   const shared = { text, isInList, isJoined, hasRace: race !== undefined }
@@ -60,6 +64,7 @@ export function describeReach(event: PlannedEvent, draft?: KafkaDraft): ClusterE
   const isOfPartitions =
     ofOneReplica.test(name) || (words.length === 0 && placeholders.some((one) => /^(PARTITION|PRODUCER|ID)$/.test(one)))
   const reach = ofBrokers.test(does) ? "brokers" : isOfPartitions ? "partitions" : isOfQuorum ? "quorum" : "cluster"
+  // An event that changes only its brokers can be skipped by a model that lacks them.
   const canSkip = reach === "brokers" && race === undefined
   return {
     ...shared,

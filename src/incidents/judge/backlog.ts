@@ -13,7 +13,8 @@ const backlogMin = 8
 
 /**
  * The state in which each consumer has read all but the last committed record, wherever nothing lies in its way: no
- * record is missing or of a transaction, and the log agrees with what it has read.
+ * record is missing or of a transaction, and the log agrees with what it has read. `lastEpochs` has the leader epoch of
+ * the last record that a consumer has read.
  */
 export function skipBacklog(state: object): object {
   if (!isKafkaState(state) || state.counters.records < backlogMin) return state

@@ -19,6 +19,10 @@ export interface Exemption {
   covers(where: Where, before: object, after: object): boolean
 }
 
+/**
+ * An exemption that applies once a static voter has lost its disk. `stepExemptions` has, for each of these properties,
+ * the test of whether such a loss explains a violation.
+ */
 const ofVoterDisk = (property: string, says: string, isHarmless = false): Exemption => ({
   property,
   says,
@@ -68,6 +72,7 @@ export const listExemptions = (config: unknown, named: readonly string[]): reado
   ),
 ]
 
+/** The same safety property, but without the violations that its exemption covers. `onUse` learns of each of those. */
 export function withExemptions(
   property: Property<object>,
   exemptions: readonly Exemption[],

@@ -20,6 +20,7 @@ import { type Exemption, voterDiskExemptions, withExemptions } from "./exemption
 import { aboutLosses } from "./losses/loss-properties.ts"
 import type { Loss } from "./losses/losses.ts"
 
+/** What the properties have said about a run. `findings/` later gives each violation its cause. */
 export interface Findings {
   /** The first violation of each property, in their order. */
   readonly violations: readonly Violation[]
@@ -145,7 +146,8 @@ export class RunJudge {
         return { healed, found }
       }
       const first = healFrom(shortened)
-      // A counterexample has only steps of the model.
+      // Skipping the backlog is no step of the model, so it cannot be part of a counterexample. A stall is therefore
+      // looked for again from the real last state.
       const { healed, found } = first.found.length > 0 && shortened !== end.state ? healFrom(end.state) : first
       healingSteps += healed.steps.length
       stalls.push(...found)

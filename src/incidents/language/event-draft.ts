@@ -128,11 +128,15 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
     return step !== undefined
   }
 
-  /** The same for a step without which the event is impossible. */
+  /** Takes a step as `tryStep` does, but makes the event impossible if there is none. */
   step(action: string, wanted: WantedChoice = {}): void {
     if (!this.tryStep(action, wanted)) throw new ImpossibleEvent(this.whyNot(action, wanted))
   }
 
+  /**
+   * Why a step is not possible: its budget, a reason in the system's own terms, or else the engine's. The 0 is the
+   * step's position in a trace, which is not used here.
+   */
   whyNot(action: string, wanted: WantedChoice): string {
     const [whole] = this.#match(action, wanted)
     const reason =
@@ -185,7 +189,8 @@ export class EventDraft<S extends DrivenState> extends StepLog<S> {
   settle(request: RequestScope<S> = {}): void {
     const { groups, listDue } = this.vocabulary.timeouts
     const timeouts = groups.map((names) => () => this.#select(names).flatMap((action) => this.list(action)))
-    // A follower can rejoin the ISR with a fetch from before its hold, but not forever.
+    // A due timeout, such as the removal of a held follower from the ISR, is tried at most three times for each choice.
+    // It needs more than one try, because the follower can rejoin the ISR with a fetch from before its hold.
     const times = new Map<string, number>()
     const isFresh = ({ choice }: Step): boolean => {
       const key = JSON.stringify(choice)

@@ -2,7 +2,10 @@
 
 import { InvalidEvent, type Race, type StepPattern } from "./vocabulary.ts"
 
-/** A topic can be called `until`, so the word begins a race only if the name of a step follows it. */
+/**
+ * A topic can be called `until`, so the word begins a race only if the name of a step follows it. `leader` is no such
+ * name, because it is an argument of events.
+ */
 const raceStart =
   /\s(?:(?:until|delaying)\s+(?!leader(?:\s|$))(?:\d+(?:st|nd|rd|th)\s+)?[a-z][a-z-]*(?=\s|$)|shuffled\s+seed=)/i
 

@@ -35,6 +35,7 @@ export function deliverMessages<S extends object>(log: StepLog<S>, scope: Protoc
       keyOf: stepIdentity,
       take(step) {
         if (!log.takeIfChanging(step)) return false
+        // The set grows only if the state is new.
         if (seen.size < seen.add(log.hash).size) lengthAtNew = log.steps.length
         return true
       },
@@ -70,6 +71,7 @@ export function settle<S extends object>(
     if (scope.until?.(log.state) === true) return true
     const isStorm = log.steps.length === lengthMax
     const { hash } = log
+    // `expire` takes the step. So this fires all timeouts of the first untried group that has any.
     const group = timeouts.findIndex((list, at) => at >= (tried.get(hash) ?? 0) && list().filter(expire).length > 0)
     if (group >= 0) tried.set(hash, group + 1)
     else if (!isStorm) return true
@@ -92,6 +94,7 @@ export function takeRandomSteps<S extends object>(
   mayTake: (step: Step) => boolean = () => true,
 ): boolean {
   const seen = new Set([log.hash])
+  // The steps that were drawn in the present state but not taken. They are not drawn again until the state changes.
   const idle = new Set<unknown>()
   let revisits = 0
   for (let taken = 0; taken < count;) {

@@ -37,7 +37,7 @@ export class StepLog<S extends object> {
     this.steps.push(step)
   }
 
-  /** The same, but a step that changes nothing is left out. Returns whether it was taken. */
+  /** Takes an enabled step, unless it changes nothing. Returns whether it was taken. */
   takeIfChanging(step: EnabledStep<S>): boolean {
     const { hash } = this
     this.take(step)

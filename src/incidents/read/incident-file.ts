@@ -29,6 +29,8 @@ export function readIncidentFile(given: SpecDocument, systems: readonly System[]
   if (isChangePlan(given.data))
     throw invalidAt(given, ["plan"], "expected events. A plan has many runs, so use quorate check, or assertScenario")
   const isIncident = listsEvents(given)
+  // This call only throws if the trace has a format that cannot be read. For an incident, `openStored` does that, and
+  // also migrates an older format. `withImpliedModel` gives a file with `extends` the default model, `kraft`.
   if (!isIncident) readFormatNumber(given, "trace")
   const document = withImpliedModel(isIncident ? openStored(given, "incident", incidentMigrations(systems)) : given)
   const how = { code: "BAD_TRACE" } as const
@@ -87,6 +89,7 @@ function flattenItem({ value, path }: Item): readonly Item[] {
 function readEvent(document: SpecDocument, vocabulary: Vocabulary<DrivenState>, { value, path }: Item) {
   if (typeof value !== "string" && !isRecord(value))
     throw new InvalidEvent(`expected an event such as crash 1, found ${JSON.stringify(value)}`)
+  // The schema is a union of a text (0) and a step (1). Only the alternative that fits the value's type is checked.
   const checked = validateData<string | Step>(eventSchema.options[typeof value === "string" ? 0 : 1], value)
   if (!checked.ok)
     throw invalidAt(document, [...path, ...(checked.problems[0]?.path ?? [])], `${checked.problems[0]?.says}`)

@@ -90,6 +90,7 @@ function respondWithZooKeeper(action: string, choice: AdminChoice, later: Later<
   const [first] = later
   const isUp = (state: ClusterState): boolean => state.brokers[broker]?.status === "up"
   if (topic === undefined) {
+    // The controller has responded once it has no `task` left, which means that it has handled the event.
     const isController = (state: ClusterState): boolean =>
       isUp(state) && state.controllers[broker] != null && storedMetadata(state).controller?.broker === broker
     return awaitResponse(later, isController, (state) => state.controllers[broker]?.task === null)
@@ -103,6 +104,7 @@ function respondWithZooKeeper(action: string, choice: AdminChoice, later: Later<
     if (action === "DeleteTopic") return !listsTopic(state, broker, topic)
     if (stored === undefined) return false
     if (action === "AlterMinInsyncReplicas") return stored.minInsyncReplicas === minInsyncReplicas
+    // The request has taken the last topic id so far. A topic with another id was created by another request.
     if (action === "CreateTopic")
       return stored.topicId === first.counters.topicIds ? hasLeaders(state) : "TOPIC_ALREADY_EXISTS"
     if (stored.assignment.length > (storedIn(first)?.assignment.length ?? 0)) return hasLeaders(state)

@@ -103,6 +103,7 @@ function viewResponse(
     all.flatMap((one) => one.steps),
     record,
   )
+  // If the write has failed, an error that the event's notes name takes precedence over the one that was found.
   return { ...plain, ...judgeError(found && (error ?? found)), records: [record] }
 }
 

@@ -104,7 +104,10 @@ const inPlural: Readonly<Record<string, string>> = {
 
 const pluralOf = ({ kind, says }: Trouble): string | undefined => inPlural[kind] ?? inPlural[says]
 
-/** The troubles that more partitions have than can be named, or than the model has. */
+/**
+ * The groups of partitions with the same trouble that are counted instead of named. Either they are too many, or some
+ * have only the general label of their kind, as those do that a reduced model leaves out.
+ */
 const listWidespread = (troubles: readonly Trouble[]): readonly (readonly [Trouble, ...Trouble[]])[] =>
   [
     ...groupBy(

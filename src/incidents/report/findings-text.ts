@@ -27,6 +27,7 @@ function nameAll(findings: readonly Described[]): string {
 /** Each cause once, with what helps. The headline has named the first violation already. */
 export function describeViolations({ violations }: Pick<Report<Described>, "violations">): readonly string[] {
   const causes = byCause(violations).flatMap(([first, ...same], at) => {
+    // `accept` is left out here, because `describeAcceptance` says once how to accept all causes.
     const { accept: _, ...finding } = first
     const isCovered = finding.cause.kind === "within-guarantee" && finding.harm !== undefined
     return [

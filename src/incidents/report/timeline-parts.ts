@@ -10,7 +10,11 @@ import type { TimelineFocus } from "./timeline-focus.ts"
 
 type TimelineParts = TraceParts & Pick<TimelineStyle, "isBroken" | "unsettledAfter" | "stepOfLoss"> & TimelineFocus
 
-/** A violation of an incident. Its steps are the first ones of the run. */
+/**
+ * A violation of an incident. Its steps are the first `length` ones of the run. A stall also has the `healing` steps
+ * after the faults have stopped, and may have a `loop` that repeats, or the number of steps after which healing was cut
+ * off (`unsettledAfter`).
+ */
 export type IncidentViolation = Pick<Violation, "where" | "length"> &
   Pick<TimelineParts, "healing" | "loop" | "unsettledAfter">
 

@@ -54,7 +54,9 @@ export function chooseGrain(
     return { level, actions, score: possible.length + effective.length }
   })
   const [{ level, actions } = { level: own, actions: [] }] = candidates.toSorted((a, b) => b.score - a.score)
-  // An event that is about a spare controller asks for it, unless it is a step that changes the voters.
+  // The level `voters` has one spare controller by default. If the events have caused that level, it gets none, because
+  // an event that needs a spare asks for it. An event that is written as a step cannot ask, so one that changes the
+  // voters keeps the default.
   const hasNoSpare = level === "voters" && level !== own && !steps.some((name) => name.includes("Voter"))
   return { grain: { [key]: level, ...(hasNoSpare && { "kraft.spareControllers": 0 }) }, actions }
 }

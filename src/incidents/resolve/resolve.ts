@@ -46,7 +46,7 @@ export interface ResolvedIncident {
   readonly emptyTrace: ClusterDocument
   /** The configuration that the user has written, without the overrides. */
   readonly written: WrittenConfig
-  /** The same with the overrides. */
+  /** What the user has written, with the overrides applied. */
   readonly settings: GivenSettings & { readonly config: unknown }
   /** What the events add to the configuration. */
   readonly needs: readonly Override[]
@@ -87,6 +87,7 @@ export function resolveIncident(given: IncidentDescription, options: IncidentOpt
     ...(needsReassignmentNode(description, settings.config) && { "kafka.reassignsThroughZooKeeper": true }),
     ...options.needs,
   }
+  // Each budget that the user has not set starts at 0. `buildIncident` then raises those that the events can spend.
   const needs = [
     ...[...otherBudgets(emptyTrace, system, 0), ...toOverrides(wanted)].filter(({ path }) => !isChosen(path)),
     ...ofTopics,

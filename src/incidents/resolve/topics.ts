@@ -88,7 +88,10 @@ function checkDefault(
   throw invalidAt(document, early.event.path, says)
 }
 
-/** A number is more likely a broker in the wrong place. */
+/**
+ * A number is more likely a broker in the wrong place. `topic in {}` rejects the names that every JavaScript object
+ * has, such as `constructor`.
+ */
 function checkName({ topic, index = 0 }: Mention): void {
   if (topic === undefined) return
   if (!topicName.test(topic) || /^(\d+|leader)$/.test(topic) || topic in {})

@@ -77,6 +77,8 @@ export function applyEvent<S extends DrivenState>(
   const { reduction } = before.setup
   const reach = reduction && describeReach(event, draft as unknown as KafkaDraft)
   if (reduction && reach) checkRealNames(reduction.real, reach)
+  // If a reduced model lacks the broker that an event hits, and the event changes nothing else, it counts as happened
+  // without a step.
   const isSkipped =
     reach?.reach === "brokers" &&
     reach.hits.some((id) => reduction?.real.brokers.includes(id) && !reduction.brokers.has(id))

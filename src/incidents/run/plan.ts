@@ -27,7 +27,10 @@ export function planIncident(description: IncidentDescription, options: Incident
  * Tries each event at the start, so that a wrong argument is refused at once, also after an event that is impossible.
  */
 function checkArguments({ description: { document }, events }: BuiltIncident, { after }: AppliedEvent): void {
+  // A Map keeps the last value of a key. With the reversed list, that is the first event with each text.
   const distinct = new Map(events.toReversed().map((event) => [event.text, event]))
+  // With this pace a request takes no protocol step, and within a list the cluster does not settle, so each try is
+  // cheap.
   const atOnce = { seed: 0, within: 0 }
   for (const event of [...distinct.values()].toSorted((a, b) => a.number - b.number))
     if (event.word !== undefined)

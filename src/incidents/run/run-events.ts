@@ -106,6 +106,8 @@ export function runEvents(
 function toRunEvent(event: WrittenEvent, before: Simulation, applied: AppliedEvent, stepsBefore: number): RunEvent {
   const { effect, reason, waited } = applied
   const why = { needless: [`nothing changes, because ${reason}`], failed: [`${reason}`], impossible: [], happened: [] }
+  // An event stands for its step if it has only one step of its own, which comes first, and whose choice has exactly
+  // the event's arguments.
   const [own, another] = applied.steps.slice(waited).filter(({ definition }) => definition.kind !== "protocol")
   const subject = Object.values(Object(own?.choice)).join()
   return {

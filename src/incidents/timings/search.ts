@@ -171,7 +171,10 @@ export function searchTimings(settledTrace: IncidentTrace, options: TimingOption
     )
   }
 
-  /** Whether a finding with the same property has no cause, so that no further one is needed. */
+  /**
+   * Despite its name, true if a finding without a cause is already recorded for this property, so that no further one
+   * is needed.
+   */
   const isNew = ({ property }: RunFinding): boolean =>
     findings.some((one) => one.property === property && isUnexplained(one))
 
@@ -233,7 +236,10 @@ export function searchTimings(settledTrace: IncidentTrace, options: TimingOption
     }),
   }
 
-  /** The timing of a finding serves as the worst one too, if it has that harm. */
+  /**
+   * The timing of a finding serves as the worst one too, if it has that harm. Otherwise the timing is shrunk for the
+   * harm alone, and the empty property name leaves only the notices to check.
+   */
   function findWorst({ timing, harm }: { readonly timing: Timing; readonly harm: Harm }): TimingResults["worst"] {
     const isHarmed = (ran: IncidentRun): boolean =>
       !ran.isCutShort && listHarms(ran.ending, settled.ending).includes(harm)
@@ -264,7 +270,10 @@ function listMain(found: readonly RunFinding[]): readonly RunFinding[] {
 /** Short incidents are shrunk whole, because a later event may show the same violation more simply. */
 const wholeEventsMax = 30
 
-/** The events up to a violation of safety. Whether a record is harmed shows only at the end. */
+/**
+ * How many events a shrinking run needs: those up to a violation of safety, and the next one. Undefined stands for all,
+ * as for a stall or a harmed record, which show only at the end.
+ */
 function countEvents({ events }: IncidentRun, { violation, records, step }: RunFinding): number | undefined {
   if (events.length <= wholeEventsMax || violation === undefined || violation.healing || records.length > 0)
     return undefined

@@ -133,7 +133,10 @@ function findMissedViolations(run: RunEvidence, harms: readonly RunFinding[]): r
   })
 }
 
-/** The faults and settings of a run for which the model defines what they may cost, as keys of `allowedLosses`. */
+/**
+ * The faults and settings of a run for which the model defines what they may cost, as keys of `allowedLosses`.
+ * `staticVoterDiskLosses` has no budget of its own, and counts only after a controller has lost its disk.
+ */
 function listExemptFaults(run: RunEvidence): readonly string[] {
   return Object.keys(run.cluster.system.exemptions ?? {}).filter((key) =>
     key === "staticVoterDiskLosses" ? hasSpent(run, "controllerDiskLosses") : isUnbudgeted(key) || hasSpent(run, key),
@@ -181,6 +184,8 @@ function explainViolation(run: RunEvidence, violation: Violation, harms: readonl
       ? undefined
       : violation
   }
+  // `remaining` is the violation that is left with the exemptions of all faults. A fault is `needed` if the result
+  // changes without its exemption.
   const faults = listExemptFaults(run)
   const remaining = violationWith(faults)
   const isAsGood = (keys: readonly string[]): boolean => violationWith(keys)?.length === remaining?.length

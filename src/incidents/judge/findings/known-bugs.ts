@@ -40,7 +40,8 @@ interface BlameOptions {
 
 /**
  * Returns a function that gives an unexplained finding its known bug, if it has one. The function keeps the models that
- * it builds, so use one for all runs of a cluster.
+ * it builds, so use one for all runs of a cluster. It asks the search of `check`, set up for this cluster alone
+ * (`scenarioSpec`), without stored traces, and with the exemptions of all faults.
  */
 export function newBugBlamer(
   cluster: Pick<RunCluster, "system" | "config">,
@@ -58,7 +59,8 @@ export function newBugBlamer(
       const scenario = { system, config, knownBugs, allowedLosses, chosen }
       return newSearchContext({ ...createPlan(scenario, { propertyNames: [property] }), withoutTraces: "all" })
     })
-    // A fix seems to remove a violation that this model cannot show at all.
+    // A bug is blamed if its fix removes the violation. If the search's model cannot show the violation even without a
+    // fix, every fix would seem to remove it, so none is blamed.
     if (reproduceIn(context.build, { spec: scenarioSpec(), violation }, {}) === undefined) return finding
     const { knownBug } = blame(context, { spec: scenarioSpec(), violation })
     const bug = knownBugs.find(({ id }) => id === knownBug)

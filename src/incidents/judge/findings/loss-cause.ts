@@ -83,9 +83,12 @@ function findCause(run: RunEvidence, record: LoggedRecord, step: number): Cause 
   )
   const election =
     copies.length > 0 || !affected?.causes.includes("disk") ? findElectionCause(run, affected) : undefined
+  // A thin record was acknowledged with fewer copies than min.insync.replicas, so no fault exempts its loss.
   if (state.history.acknowledged[partition]?.find(isOwn)?.isThin) return undefined
   if (election !== undefined) return election
   const config = run.cluster.config as AnyClusterConfig
+  // Whether the faults exceed what Kafka guarantees for this record, if min.insync.replicas were at least
+  // `leastMinIsr`. With 1, that is the cluster as it is.
   const isBeyond = (leastMinIsr: number): boolean =>
     affected !== undefined && createLossJudge(config, leastMinIsr)(state, affected)
   const ofDisk =
@@ -124,7 +127,11 @@ function findDiskFault({ cluster, steps, states }: RunEvidence, key: string, { c
   return budget === "lostTails" ? budget : "lostDisks"
 }
 
-/** The fault through which the controllers or ZooKeeper may have lost what they had committed. */
+/**
+ * The fault through which the controllers or ZooKeeper may have lost what they had committed. A quorum has _forked_ if
+ * such a fault has cost it a committed write or an epoch. `hasLostNodeDisk` is about the disk that the two roles of a
+ * combined node share.
+ */
 export function findMetadataCause(run: RunEvidence, state: object): Cause | undefined {
   const fault = findMetadataFault(run, state)
   return fault === undefined ? undefined : causeOfFault(fault, run.cluster.config)

@@ -97,6 +97,7 @@ function newLackFinder(
 ): (record: ReadRecord & Partial<TransactionalRecord>) => Lack | undefined {
   const { deletedBelow, deletedTopicIds } = state.history
   const topic = storedMetadata(state).topics[topicOf(partition)]
+  // `replaced` has the processes whose broker id a second process has taken. They keep their own disks.
   const disks = [state.replicas, ...(state.replaced ?? []).map(({ replicas }) => replicas)]
   const copies = disks.flatMap((replicas) =>
     Object.entries(replicas).flatMap(([name, replica]) => (name.endsWith(`/${partition}`) && replica) || []),

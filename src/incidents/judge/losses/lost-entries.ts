@@ -31,6 +31,7 @@ export class CoordinatorEntries {
   readonly #committed = new Map<string, LostEntry>()
 
   see(before: Partial<KafkaClusterState>, state: KafkaClusterState): void {
+    // Only a cluster with transactions has `calls`, and only such a cluster has coordinators.
     if (!("calls" in state) || before.replicas === state.replicas) return
     for (const name of changedNames(before.replicas ?? {}, state.replicas)) {
       const replica = state.replicas[name]

@@ -8,7 +8,9 @@ import type { Loss } from "./losses.ts"
 
 /**
  * It must see each state of a run, because the model forgets a transaction once it is in every snapshot. It compares
- * contents and not only zxids, because after a lost disk another transaction can get the same zxid.
+ * contents and not only zxids, because after a lost disk another transaction can get the same zxid. In the model's
+ * history, `zkCommitted` has the committed zxids that some snapshot still lacks, and `zkFaults.lost` those that a fault
+ * has cost.
  */
 export class CommittedTransactions {
   /** By zxid: the transaction as the servers had it when it was committed. */

@@ -18,8 +18,9 @@ import { listWorseTroubles, type Trouble } from "./trouble.ts"
 /**
  * The troubles that the brokers which are down or not live cause. Where the placement is unknown, it lists only those
  * that are worse than the troubles of the `modelled` partition, which are reported already. `config` is that of the
- * whole cluster, and `toReal` adds the brokers that those of the model stand for. A reduced
- * cluster has stand-ins for all partitions of a topic that `isModelled`.
+ * whole cluster, and `toReal` adds the brokers that those of the model stand for. A topic is skipped if the model
+ * covers it already: either a reduced cluster has stand-ins for all its partitions (`isModelled`), or it has only one
+ * partition, whose place the configuration fixes.
  */
 export function listInternalTopicTroubles(
   state: KafkaClusterState,

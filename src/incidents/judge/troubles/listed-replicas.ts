@@ -56,6 +56,7 @@ export function listReplicas(
   ])
   const reduction = plan.setup.reduction
   const byName = new Map(all.map((one) => [one.partition, one]))
+  // A reduced model may have moved a partition to other brokers. The result shows its real replicas.
   for (const one of reduction?.partitions.values() ?? []) {
     const brokers = reduction?.real.partitions.get(one.name)?.replicas ?? []
     if (brokers !== one.replicas) byName.set(one.name, { partition: one.name, brokers })

@@ -63,6 +63,10 @@ function explainOffline(state: KafkaClusterState, stored: CommittedPartition): s
   return isCutOff ? `no client reaches its leader, broker ${leader}` : undefined
 }
 
+/**
+ * By configuration: whether acks=all requires min.insync.replicas even of a topic with fewer replicas, as in older
+ * releases. `withFixedChoices` completes a KRaft configuration with the rule choices that it does not offer.
+ */
 const exceedsReplicas = new WeakMap<object, boolean>()
 
 /**

@@ -20,7 +20,11 @@ export function listRealBrokers(simulation: Simulation, ids: readonly number[]):
   return ids.flatMap((id) => [id, ...(others?.get(id) ?? [])]).sort((a, b) => a - b)
 }
 
-/** The troubles of the model come first. Those of the other partitions name no broker. */
+/**
+ * The troubles of the model come first. Those of the other partitions name no broker. Nor do those of a moved
+ * partition, whose brokers in the model are not its real ones. `toRealName` removes the suffix of the topic that stands
+ * in for the other partitions of an internal topic.
+ */
 export function listRealTroubles(simulation: Simulation, troubles: readonly Trouble[]): readonly Trouble[] {
   const [{ reduction }, standIns] = [simulation.setup, standInsOf(simulation)]
   if (reduction === undefined || standIns === undefined) return troubles
@@ -43,7 +47,10 @@ export function listRealTroubles(simulation: Simulation, troubles: readonly Trou
   return [...named, ...listUnseenPartitions(simulation, reduction)]
 }
 
-/** The controller places the partitions of a new topic at random, so no partition of the model stands for the others. */
+/**
+ * The controller places the partitions of a new topic at random, so no partition of the model stands for the others.
+ * That matters only while some broker is not live.
+ */
 function listUnseenPartitions({ state }: Simulation, { real }: Reduction): readonly Trouble[] {
   const { topics, brokers } = storedMetadata(state as KafkaClusterState)
   if (Object.keys(brokers).length === Object.keys((state as KafkaClusterState).brokers).length) return []

@@ -36,6 +36,7 @@ export function listTroubles(simulation: Simulation): readonly Trouble[] {
   if (!isKafkaState(state)) return ofEnsemble
   const kafka = partAt(simulation.setup.config, ["kafka"]) as KafkaConfig
   const ofPartitions = listPartitionTroubles(simulation as unknown as Simulation<KafkaClusterState>)
+  // A reduced cluster can have an "idle" topic, which stands in for the other partitions of an internal topic.
   const real = simulation.setup.reduction?.real
   const whole = realConfigOf(simulation)
   return listRealTroubles(simulation, [
@@ -150,7 +151,10 @@ const listLeftoverRequests = (state: ClusterState): readonly Trouble[] =>
       says: `stays in ${paths.reassignments} although its topic is deleted, until another controller is elected`,
     }))
 
-/** A dynamic quorum knows a voter by the id of its disk (KIP-853). */
+/**
+ * A dynamic quorum knows a voter by the id of its disk (KIP-853). A controller's `directory` is that id, which is
+ * absent for its first disk.
+ */
 const listFormerVoters = ({ quorum, metadataLog }: KraftCluster): readonly Trouble[] =>
   Object.entries(quorum)
     .filter(

@@ -151,6 +151,8 @@ export interface ExhaustiveReport extends Common {
   readonly coverage: Pick<Coverage, "actions" | "neverEnabled" | "withoutBudget">
   /** Absent after a search with a decision diagram. */
   readonly graph?: GraphReport
+  /** A property that a state of the decision diagram violates, if the check ended before it had found the steps to that state. */
+  readonly untraced?: string
   /** Set if a decision diagram has decided. It does not know the depth of the states. */
   readonly diagram?: DiagramReport
   /** After a complete search: how many states were outside the model's constraint. `distinct` does not count them. */

@@ -67,6 +67,7 @@ export const harshOptions = (seed: number): DiagramOptions => ({
     firstCheck: 50,
     workPerRun: Number.POSITIVE_INFINITY,
     goalRuns: 0,
+    backwardHeadStart: seed % 7 < 3 ? Number.NEGATIVE_INFINITY : 20,
     auditedStates: 0,
   },
 })

@@ -1,16 +1,16 @@
-# KAFKA-5634: Retention deletes records above the high watermark, so the leader's log starts above it, and followers fail when they receive that start offset.
+# KAFKA-5634: Retention deletes records above the high watermark, which followers may still lack. In 0.11.0.0, followers also fail when they receive that start offset of the leader's log.
 # 1. A record is produced, and the follower fetches it.
 # 2. The follower's next fetch would move the high watermark. Before it arrives, retention deletes the record at the leader. So the leader's log starts above its high watermark.
 # 3. The next response gives the follower a high watermark and a log start offset above it. A log does not let its start pass its high watermark, so the follower fails and stops fetching.
 # Fixed: The log knows the high watermark, and deletes no segment that reaches beyond it.
 #
-# Violated: KAFKA-5634: Retention deletes records above the high watermark, so the leader's log starts above it, and followers fail when they receive that start offset.
+# Violated: KAFKA-5634: Retention deletes records above the high watermark, which followers may still lack. In 0.11.0.0, followers also fail when they receive that start offset of the leader's log.
 # The trace has 3 steps, and 5 after faults stop.
 # See it happen: quorate replay traces/bugs/KAFKA-5634.yaml
 
 format: quorate-trace/2
 property: cluster-heals
-says: "KAFKA-5634: Retention deletes records above the high watermark, so the leader's log starts above it, and followers fail when they receive that start offset."
+says: "KAFKA-5634: Retention deletes records above the high watermark, which followers may still lack. In 0.11.0.0, followers also fail when they receive that start offset of the leader's log."
 model: cluster
 baseline: defaults-2026
 config:

@@ -66,7 +66,7 @@ function formatSearchLines(
       : `Searched: a state has ${graph.outDegree.mean.toFixed(1)} next steps on average, and ${graph.outDegree.max} at most; ${formatCount(graph.ends, "state has", "states have")} none`,
     ...merged,
     ...(unused.length === 0 ? [] : wrapText(`${never}: ${unused.join(", ")}`, io.width, "  ", "    ")),
-    `  ${bytesPerState} bytes per state, ${formatCount(workers, "thread")}; ${(share * 100).toFixed(2)} % of guards and effects came from the cache`,
+    `  ${diagram ? "" : `${bytesPerState} bytes per state, `}${formatCount(workers, "thread")}; ${(share * 100).toFixed(2)} % of guards and effects came from the cache`,
   ]
 }
 

@@ -67,5 +67,7 @@ function describeResult({ kind, verdict, runs }: PropertyReport): string {
   if (verdict === "violated" || verdict === "undecided") return ` (${verdict})`
   if (verdict === "unreached") return " (its `whenever` is never true)"
   if (verdict === "not-judged") return " (not checked)"
-  return kind === "afterHealing" && runs !== undefined ? ` (checked in ${formatCount(runs, "run")})` : ""
+  if (kind !== "afterHealing") return ""
+  if (runs !== undefined) return ` (checked in ${formatCount(runs, "run")})`
+  return verdict === "passed" ? " (not proved, but checked from a sample of the states)" : ""
 }

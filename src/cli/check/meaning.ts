@@ -28,10 +28,6 @@ function describeVerdict(checked: CheckResult): string {
   const apartFromLosses = allowedLossesOf(checked).length > 0 ? ", apart from allowed losses" : ""
   const noneViolates = `none violates a property${apartFromLosses}`
   const ofRuns = hasKnownBugs ? noViolation : `none of these runs violated a property${apartFromLosses}`
-  const searchFurther =
-    report.engine === "random"
-      ? "Try more --runs or a larger --depth."
-      : "Try larger budgets, or a larger --depth if you set one."
   const meanings: Record<CheckResult["verdict"], string> = {
     holds: `Holds${onceFixed}: every reachable state was visited, and ${noneViolates}.`,
     "holds-to-bound": `Holds up to the bound that you set${onceFixed}: every state within the bound was visited, and ${noneViolates}. Nothing is known about the states beyond it.`,
@@ -41,9 +37,16 @@ function describeVerdict(checked: CheckResult): string {
         : `Passed: ${ofRuns}. This is not a proof: more runs, or another seed, may still find a violation.`,
     violated: "Violated: these steps violate a property.",
     undecided: `Undecided: ${noViolation}, but the check ended too early to decide. Try smaller sizes or higher limits.`,
-    unreached: `Unreached: ${noViolation}, but ${describeMissedGoals(report)}, so this is not a pass. ${searchFurther}`,
+    unreached: `Unreached: ${noViolation}, but ${describeMissedGoals(report)}, so this is not a pass. ${adviseOnMissedGoals(report)}`,
   }
   return meanings[verdict]
+}
+
+function adviseOnMissedGoals(report: Report): string {
+  if (report.engine === "random") return "Try more --runs or a larger --depth."
+  return report.bounds.length > 0
+    ? "Try larger budgets, or a larger --depth if you set one."
+    : "Every reachable state was visited, so check the goal, or try larger budgets or sizes."
 }
 
 function describeMissedGoals({ properties }: Report): string {
@@ -97,6 +100,8 @@ export function explainVerdict(checked: CheckResult): string {
   if (inconclusive !== undefined) return inconclusive
   if (report.engine === "random")
     return hasCheckedAnything(verdict, report) ? describeWithCaveats(checked) : nothingChecked
+  if (report.untraced !== undefined)
+    return `Undecided: the decision diagram has a state that violates ${report.untraced}, but the check ended before it had found the steps to that state. Use a longer --budget.`
   const { provedDepth, properties } = report
   const isHealingOpen = properties.some(
     (one) => ["afterHealing", "leadsTo"].includes(one.kind) && one.verdict === "undecided",

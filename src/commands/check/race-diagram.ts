@@ -90,7 +90,7 @@ export function raceWithDiagram(
   while (isWorking()) advance(last)
   if (decided !== undefined && diagram !== undefined) return { report: decided, diagram }
   if (diagram === undefined) return { report }
-  const { givenUp, thrown } = diagram
+  const { givenUp, thrown, untraced } = diagram
   if (thrown !== undefined)
     throw new QuorateError(
       "BAD_MODEL",
@@ -98,6 +98,7 @@ export function raceWithDiagram(
       { cause: thrown },
     )
   host.status("")
+  if (givenUp === undefined && untraced !== undefined) return { report: { ...report, untraced } }
   if (givenUp === undefined) {
     host.err(`note: the decision diagram had ${formatCount(states, "state")} when the check ended, and no verdict`)
     return { report }

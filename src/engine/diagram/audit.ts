@@ -10,11 +10,10 @@ import { checkAfterHealing, newPropertyChecker } from "../property-checker.ts"
 import { defaults } from "../random/run-setup.ts"
 import { newSeededChoice } from "../seeded-choice.ts"
 import { enabledSteps, initialState, take } from "../walk.ts"
-import { noLevel } from "./levels.ts"
 import { GivenUp } from "./meter.ts"
 import { terminal } from "./nodes.ts"
 import { applyMove, type Queries } from "./queries.ts"
-import type { Diagram } from "./selection.ts"
+import { type Diagram, hasRow } from "./selection.ts"
 
 /** A state from which the system does not recover. */
 export interface Stall {
@@ -28,9 +27,10 @@ export interface Stall {
  */
 export function newAudit(
   queries: Queries<object>,
-  { nodes, levels }: Diagram,
+  diagram: Diagram,
   properties: readonly Property<object>[],
 ): (root: number, counts: Map<number, number>, heals: boolean) => Stall | undefined {
+  const { nodes, levels } = diagram
   const { model, catalogue, recorder } = queries
   const checker = newPropertyChecker(properties)
   const stateOf = newStateOf(catalogue)
@@ -45,13 +45,6 @@ export function newAudit(
     const writes = stable(new Int32Array(0), () => writer.run((draft) => void Object.assign(draft, state)))
     recorder.end()
     return applyMove(new Int32Array(catalogue.slots.length), { step: 0, writes })
-  }
-
-  function contains(root: number, row: Int32Array): boolean {
-    let node: number | undefined = root
-    for (let level = 0; level < levels.count && node !== undefined; level += 1)
-      node = nodes.findChild(node, levels.findValue(level, row))
-    return node !== undefined && row.every((number, slot) => number === 0 || levels.levelOf(slot) !== noLevel)
   }
 
   /** With `counts`, each state is equally likely. Without, each edge is, which favours rare values. */
@@ -81,7 +74,7 @@ export function newAudit(
     const broken =
       checker.ofState(state) ??
       steps.map((step, at) => checker.ofStep(state, successors[at] as object, step)).find(Boolean)
-    if (broken || checker.isStuck(steps, state) || !successors.every((one) => contains(root, rowOf(one))))
+    if (broken || checker.isStuck(steps, state) || !successors.every((one) => hasRow(diagram, root, rowOf(one))))
       throw new GivenUp("the model's code gives other results on plain states")
     // The walk begins again after 100 steps on average, and in a state without successors.
     if (isWalk) walked = (below(100) > 0 && successors[below(successors.length)]) || initialState(model)

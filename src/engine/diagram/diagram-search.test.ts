@@ -256,3 +256,35 @@ test("an invariant over all pairs of processes lists no combinations of all", ()
 test.each([100_262, 103_128])("a stage lists a record to which a later stage adds a key, in model %i", (seed) => {
   expect(findWrongModel(seed, seed + 1)).toBeUndefined()
 })
+
+test("it finds the way to a state that many independent processes must first move away from", () => {
+  const names = Array.from({ length: 8 }, (_, at) => `p${at}`)
+  const model = {
+    name: "gates",
+    initial: { gate: 0, isMarked: false, ...Object.fromEntries(names.map((name) => [name, 0])) },
+    actions: [
+      ...names.flatMap((name, at) => [
+        act(
+          `Tick${at}`,
+          () => true,
+          (s) => Object.assign(s, { [name]: (s[name] + 1) % 6 }),
+        ),
+        act(
+          `Pass${at}`,
+          (s) => s.gate === at && s[name] === 5,
+          (s) => s.gate++,
+        ),
+      ]),
+      act(
+        "Mark",
+        (s) => s.gate === names.length,
+        (s) => Object.assign(s, { gate: 0, isMarked: true }),
+      ),
+    ],
+  }
+  const property = never((s) => s.isMarked && s.gate === 2)
+  const sizes = { workPerRun: Number.POSITIVE_INFINITY }
+  const search = new DiagramSearch(model, [property], { sizes, shouldStop: () => true })
+  let left = 200
+  expect(search.advance(() => left-- < 0)?.verdict).toBe("violated")
+})

@@ -48,6 +48,8 @@ const usualSizes = {
   goalRuns: 200,
   /** Random runs also find many violations sooner. Each time that the work has doubled, there is one run for so many units of it. */
   workPerRun: 20_000,
+  /** The work after which the search for the steps to a violation tries its second method too. */
+  backwardHeadStart: 50_000,
   auditedStates: 600,
   healedStates: 150,
 }
@@ -112,6 +114,11 @@ export class DiagramSearch {
     this.#collectAt = sizes.collectAt
     for (const one of this.#properties)
       if (one.kind !== "afterHealing" && one.kind !== "leadsTo") this.#open.set(one, this.#checks.of(one))
+  }
+
+  /** A property that some state of the diagram violates, while the steps to that state are still unknown. */
+  get untraced(): string | undefined {
+    return this.#found?.property.name
   }
 
   countStates(): number {
@@ -200,12 +207,13 @@ export class DiagramSearch {
   }
 
   #beginWayBack(property: Property<object>, row: Int32Array): false {
-    this.#found = { property, way: new WayBack(this.#queries, this.#diagram, this.#selection, row) }
+    const parts = { ...this.#diagram, queries: this.#queries, selection: this.#selection, saturation: this.#saturation }
+    this.#found = { property, way: new WayBack(parts, row, this.#sizes.backwardHeadStart) }
     return false
   }
 
   #reportViolation(property: Property<object>, way: WayBack): ExhaustiveReport {
-    const steps = way.find(this.#reachable.root, this.#saturation.rules, () => this.#saturation.learn())
+    const steps = way.find(this.#reachable.root)
     const violation = toViolation(this.#model, property, steps, this.#options.shouldStop ?? (() => false))
     return this.#report("undecided", [violation], [])
   }
@@ -305,7 +313,10 @@ export class DiagramSearch {
     const before = this.bytes()
     const isShort = this.#isMemoryShort()
     if (isShort || before > this.#collectAt) {
-      nodes.collect((move) => this.#reachable.keep(move))
+      nodes.collect((move) => {
+        this.#reachable.keep(move)
+        this.#found?.way.layered.keep(move)
+      })
       probes.clear()
       this.#saturation.forget()
       this.#selection.cache.clear()

@@ -42,6 +42,7 @@ export class Saturation {
   readonly #probes: Probes
   readonly #meter: Meter
   readonly #selection: Selection
+  #isClosing = true
   #byLevel: readonly (readonly ProbedRule[])[] = []
   /** An image is an index into this: a number of words, and pairs of a list of writes for the levels above and a node. */
   readonly #results = new IntList()
@@ -127,11 +128,25 @@ export class Saturation {
     })
   }
 
+  /** The successors of a set by one step of a rule. From the first call on, nothing is closed any more. */
+  stepOnce({ guard, effect }: ProbedRule, root: number): number {
+    // The cached images are closed.
+    if (this.#isClosing) this.forget()
+    this.#isClosing = false
+    if (!this.#selection.has(guard, root, guard.start)) return emptySet
+    const image = this.#image(guard, effect, 0, root, guard.start, effect.start)
+    const results = this.#results.all
+    let successors = emptySet
+    for (let at = image + 1, end = at + (results[image] as number); at < end; at += 2)
+      successors = this.#nodes.union(successors, results[at + 1] as number)
+    return successors
+  }
+
   /** Closes a node under the steps of its level. */
   #close(node: number): number {
     const nodes = this.#nodes
     const level = nodes.levelOf(node)
-    if ((this.#byLevel[level] as readonly ProbedRule[]).length === 0) return node
+    if (!this.#isClosing || (this.#byLevel[level] as readonly ProbedRule[]).length === 0) return node
     const known = nodes.closureOf(node)
     if (known !== emptySet) return known
     const edges = nodes.edgesOf(node)

@@ -1,7 +1,7 @@
 // Finds, counts and selects the states of a set for which a probe has an answer.
 
 import { PairMap } from "../memo/pair-map.ts"
-import type { Levels } from "./levels.ts"
+import { type Levels, noLevel } from "./levels.ts"
 import type { Meter } from "./meter.ts"
 import { emptySet, header, type Nodes, terminal } from "./nodes.ts"
 import { OperationCache } from "./operation-cache.ts"
@@ -13,6 +13,14 @@ export interface Diagram {
   readonly levels: Levels
   readonly probes: Probes
   readonly meter: Meter
+}
+
+/** Whether a set has the state of a row. */
+export function hasRow({ nodes, levels }: Diagram, root: number, row: Int32Array): boolean {
+  let node: number | undefined = root
+  for (let level = 0; level < levels.count && node !== undefined; level += 1)
+    node = nodes.findChild(node, levels.findValue(level, row))
+  return node !== undefined && row.every((number, slot) => number === 0 || levels.levelOf(slot) !== noLevel)
 }
 
 export class Selection {

@@ -24,7 +24,7 @@ export interface ReplicationSettings {
   readonly uncleanElection: boolean
 }
 
-/** What stands for the topic settings of an ensemble without Kafka. */
+/** Fills the topic settings of a ZooKeeper ensemble that is checked without Kafka, and so has no topics. */
 export const noReplicas: ReplicationSettings = { replicationFactor: 0, minInsyncReplicas: 0, uncleanElection: false }
 
 /** A summary of a cluster, for one topic configuration. */

@@ -46,7 +46,10 @@ const readBugs = (pattern: RegExp): readonly ReadBug[] =>
       ),
   }))
 
-/** The other faults need what the files seldom show, such as several log directories, or are beyond the guarantee. */
+/**
+ * The most disk faults that a bug's scenario may have to count as within Kafka's guarantee: one lost disk of a broker.
+ * The other faults exceed the guarantee, or need what the files seldom show, such as several log directories.
+ */
 const diskFaultsMax = { lostDisks: 1, lostTails: 0, diskFailures: 0, serverDiskLosses: 0 }
 
 /** Says what is wrong if the catalogue has no bug with exactly this id. */
@@ -64,6 +67,7 @@ export function findReleaseBugs({
   layout: { metadata, profiles, topics },
 }: InterpretedCluster): ReleaseBugs | null {
   if (release === undefined || profiles?.kafka === undefined) return null
+  // The pattern is matched against the text of each entry, so that only the files of these bugs are parsed.
   dataLossBugs ??= readBugs(/^harm: records$/m)
   const named = metadata.kind === "kraft" ? findReleaseProfile("kraft", profiles.kafka) : undefined
   const has: Readonly<Record<BugPrecondition, boolean>> = {

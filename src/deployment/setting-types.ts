@@ -1,3 +1,6 @@
+// The values that Kafka and ZooKeeper accept for each setting at startup. A `release` is a number such as 309 for Kafka
+// 3.9.
+
 import { loadCatalogue, loadTable } from "./kafka-settings/catalogue.ts"
 import { describeExpected, validateValue } from "./kafka-settings/values.ts"
 
@@ -62,7 +65,10 @@ const kafkaForms = indexByName([
   [listOf("a list of host:port", /^[^:]*$|\/|:\d+$|\]$/), "zookeeper.connect"],
 ])
 
-/** Kafka ignores the case of some other words, or checks them only on a listener that uses them. */
+/**
+ * The settings whose words are checked against spec/settings. For other words Kafka ignores the case, or checks them
+ * only on a listener that uses them.
+ */
 const checkedWords = ["log.cleanup.policy", "process.roles", "log.message.timestamp.type"]
 
 /** A number, a boolean or a word of spec/settings. Without a release, the widest range of all releases counts. */

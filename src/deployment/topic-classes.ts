@@ -26,7 +26,7 @@ export const namesOf = (topics: readonly ClusterTopic[]): readonly string[] => [
 
 export const defaultTopics = "topics with the defaults"
 
-/** The same for a sentence about some topics, which must also name those that will be created. */
+/** Like `namesOf`, for a sentence. The topics that will be created have no name, and appear as `defaultTopics`. */
 export const labelsOf = (topics: readonly ClusterTopic[]): readonly string[] => [
   ...new Set(topics.map(({ name }) => name ?? defaultTopics)),
 ]

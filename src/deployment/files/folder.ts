@@ -15,7 +15,7 @@ export interface FolderEntry {
   readonly stat?: BigIntStats
 }
 
-/** The same for all paths of one file. Some file systems do not number their files. */
+/** A key that is equal for all paths of one file, such as links. On a file system without inode numbers, it is the path. */
 export const identityOf = (path: string, { dev, ino }: BigIntStats): string => (ino === 0n ? path : `${dev} ${ino}`)
 
 /**

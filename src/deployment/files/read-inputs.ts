@@ -67,6 +67,8 @@ function readServers(
     if (used.has(identity) || (hasCompose && foundIn !== undefined) || embedsSettings(text, file)) continue
     try {
       const server = readServerFile(text, file)
+      // A list of `KAFKA_*` variables counts as a server only if the user has named it, and there is no Compose
+      // project.
       if (server === undefined || (server.hasVariables && (hasCompose || foundIn !== undefined))) continue
       servers.push(server)
       used.add(identity)

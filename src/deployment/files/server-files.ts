@@ -35,6 +35,7 @@ const ofZooKeeper = /^(tickTime|initLimit|syncLimit|dataDir|clientPort|secureCli
 /** Jinja, Go, ERB, the shell, and the marks that people put in for `sed`. */
 export const placeholder =
   /\{\{|\{%|<%|\$[{(\w]|#\{|<[\w -]{1,40}>|%[A-Za-z_]{1,40}%|@[A-Za-z_]{1,40}@|__[A-Z_]{1,40}__/
+/** Whether a line is a statement of a template, such as `{% if … %}`, or has a placeholder in its key. */
 const isStatement = ({ text }: PropertiesEntry): boolean =>
   /^(?:\{\{|\{%|<%|%\{|\$\{|[\w.]{1,80}(?:\{\{|<%|\$\{))/.test(text)
 
@@ -68,7 +69,8 @@ export function readServerFile(text: string, file: string): ServerFile | undefin
   // An empty value counts as unset, unless the server rejects it.
   const needsValue = (name: string): boolean => !hasVariables && settingTypes[kind].get(name)?.accepts("") === false
   const given = settings.filter(({ name, value, isUnknown }) => (value !== "" || needsValue(name)) && !isUnknown)
-  // A file that does not say where the metadata is, is an excerpt.
+  // A file with neither `process.roles` nor `zookeeper.connect` is an excerpt. Any other has all settings of its
+  // server, which an empty `unknownSettings` says.
   const isWhole = !hasVariables && given.some(({ name }) => name === "process.roles" || name === "zookeeper.connect")
   const process = { kind, name: file, count: 1, isAlone: true, file, line: 1, settings: given } as const
   const memory = given.find(
@@ -83,8 +85,8 @@ export function readServerFile(text: string, file: string): ServerFile | undefin
 }
 
 /**
- * The last line would win, but two ids, each with its roles or its ZooKeeper, are the files of two servers, as `cat`
- * joins them.
+ * Rejects the files of several servers that were joined into one, as by `cat`. Java would let the last line win, so the
+ * sign is two different ids together with repeated roles or `zookeeper.connect`.
  */
 function refuseJoined(entries: readonly PropertiesEntry[], file: string): void {
   const differing = (name: RegExp): PropertiesEntry | undefined => {
@@ -135,6 +137,7 @@ const isServer = ({ name }: InputSetting): boolean => /^server\.(?:\d+$|\{\{|<%|
 function detectServerKind(settings: readonly InputSetting[]): ConfiguredProcess["kind"] | undefined {
   const count = (pattern: RegExp): number => settings.filter(({ name }) => pattern.test(name)).length
   if (count(ofZooKeeper) >= 2 || settings.some((one) => isServer(one) && /:\S+:/.test(one.value))) return "zookeeper"
+  // The `meta.properties` of a log directory has ids too, but configures no server.
   const isMeta = count(/^version$/) > 0 && count(/^(version|(broker|node|cluster|directory)\.id)$/) === settings.length
   if (isMeta || (count(ofOtherPrograms) > 0 && count(ofBrokerOnly) === 0)) return undefined
   const isOfKafka = ({ name }: InputSetting): boolean =>

@@ -69,7 +69,10 @@ export interface ConfiguredProcess extends InputLocation {
   readonly hasMetadataDisk?: boolean
   /** Set if it gets `broker.rack` when it starts, with a value that the file may not show. */
   readonly getsRack?: boolean
-  /** Set if no script can change `settings`. The server then gets exactly those, and perhaps the ones named here. */
+  /**
+   * Present if all sources of `settings` were read. The server then gets exactly those, and perhaps the ones named
+   * here. If it is absent, a script may set anything.
+   */
   readonly unknownSettings?: readonly string[] | undefined
   /** The settings without which the script of its image exits. */
   readonly requiredSettings?: readonly string[] | undefined
@@ -165,8 +168,12 @@ export const topicFieldsFrom = (
 export type InputGap =
   /** A part of the cluster, such as a topic. It may break a requirement, and cannot repair one. */
   | "unseen"
-  /** Whether the servers start and reach each other. It too can only break a requirement. */
+  /**
+   * Whether the servers start and reach each other. Like `unseen`, it can violate a requirement, but cannot repair a
+   * violation.
+   */
   | "start"
+  /** The files may not describe the real cluster at all, so no requirement is decided. */
   | "anything"
   /** The brokers' defaults for topics: all of them, those that no file states, or one by its name. */
   | "settings"
@@ -176,7 +183,10 @@ export type InputGap =
   | "topic settings"
   /** Whether a new topic gets the replication factor of the brokers, or that of the controllers. */
   | "topic creation"
-  /** Whether one replica can acknowledge a record. It decides no outage, because the table has the highest minimum. */
+  /**
+   * Whether some `min.insync.replicas` is 1, so that one replica can acknowledge a record. It matters only for losses,
+   * because outages are computed with the highest minimum.
+   */
   | "lowest minimum"
   | "brokers"
   | "voters"
@@ -264,7 +274,7 @@ export const cleanerDefaults = {
 /** Whether the report uses a setting of a server. */
 export const isUsed = (name: string): boolean => isRelevant(name) || Object.values(cleanerDefaults).includes(name)
 
-/** The same for a setting of a server or of a topic. */
+/** Whether the report uses a setting of a server or of a topic. */
 export const isUsedAnywhere = (name: string): boolean => isUsed(name) || topicSettings.includes(name)
 
 /** The settings that connect a server to others. Operators, charts and Kafka's sample files supply them. */

@@ -53,6 +53,7 @@ export function readSources(paths: readonly string[], bytesMost = megabytesMost 
     const says = `expected at most ${bytesMost / 2 ** 20} MB of input in total, found more. Pass fewer files, or describe fewer topics at a time`
     throw new QuorateError("BAD_SPEC", `${file}: ${says}`)
   }
+  // The known sizes are charged first, so that too much input is refused before any file is read in full.
   for (const one of planned.values()) spend(one.size ?? 0, one)
   return [...planned.values()].map(({ size, ...source }): InputSource => {
     if (size === undefined) return source
@@ -66,6 +67,8 @@ export function readSources(paths: readonly string[], bytesMost = megabytesMost 
     try {
       return { ...source, text: decodeInput(bytes, file) }
     } catch (error) {
+      // A file that was only found in a folder is skipped if it cannot be decoded, unless its name says that it
+      // configures a cluster.
       if (foundIn === undefined || /\.(properties|cfg)$|compose.*\.ya?ml$/.test(basename(file))) throw error
       return source
     }

@@ -190,7 +190,7 @@ function describeFormat(text: string): string {
 
 /** Fails with BAD_SPEC if YAML has the marks of Helm or Jinja in its structure. Marks inside its texts are data. */
 export function refuseTemplate(text: string, file: string): void {
-  // Only a cluster writes `resourceVersion`.
+  // Only a cluster writes `resourceVersion`, so a text with that key is the output of kubectl, and no template.
   if (!/\{[{%]/.test(text) || /^ +resourceVersion: /m.test(text)) return
   let line = 0
   let blockIndent = Infinity

@@ -27,6 +27,7 @@ export function fixIndentation({ text, offsetOf }: YamlPiece, longest: number): 
       copied = at
     }
   if (added === 0) return undefined
+  // Maps an index in the new text to the old one, by a binary search in `shifts`.
   const before = (index: number): number => {
     let low = 0
     let high = shifts.length

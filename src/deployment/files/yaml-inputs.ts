@@ -48,7 +48,8 @@ export function readYaml(sources: readonly InputSource[], profiles: readonly str
       }
   }
   const { used, ...described } = readKubernetesResources(resources())
-  // Other resources belong to the same deployment, also in a file of their own.
+  // If a cluster was found, a named file with only other resources belongs to the same deployment. Its resources are
+  // reported as unused, and the file is not refused.
   const companions = described.processes?.length ? sources.filter(({ foundIn }) => foundIn === undefined) : []
   const usedFiles = new Set([
     ...used,
@@ -79,8 +80,8 @@ export function readYaml(sources: readonly InputSource[], profiles: readonly str
 const isMoreValues = ({ file, foundIn }: InputSource): boolean => foundIn === undefined && /values/.test(basename(file))
 
 /**
- * A broken file is left to the end, because it may turn out not to be an input. It fails at once if it is meant for
- * Kafka.
+ * The documents of one input. An invalid file throws at once if it looks like a Compose file or Kubernetes resources
+ * for Kafka. Otherwise its error is only kept in `errors`, because the file may turn out not to be an input.
  */
 function* parseDocuments(source: InputSource, { errors }: InputReadState): Generator<YamlPart> {
   const { text = "", file } = source
@@ -98,8 +99,8 @@ function* parseDocuments(source: InputSource, { errors }: InputReadState): Gener
 }
 
 /**
- * The named files belong together. Without any, each folder gives one file, since the others are usually variants of
- * it.
+ * Groups the documents that are read together. The files that the user has named form one group. If there are none,
+ * each folder gives one file, because the others are usually variants of it.
  */
 function groupDocuments(
   documents: readonly Document[],
@@ -124,7 +125,7 @@ function groupDocuments(
   })
 }
 
-/** The only file, or the one with a default name. None in another folder may be as near to the top. */
+/** The only file, or else the shallowest one with a default name. Undefined if several folders have one at that depth. */
 function pickDefaultFile(files: readonly string[], defaults: readonly string[]): string | undefined {
   const depthOf = (file: string): number => file.split(sep).length
   const top = Math.min(...files.map(depthOf))
@@ -170,6 +171,7 @@ function readProject(group: readonly Document[], profiles: readonly string[], st
   return true
 }
 
+/** Notes a Kustomize file that changes resources, because its changes are not applied. */
 function notePatches({ file, text = "" }: InputSource): readonly InputNote[] {
   if (
     !/^kustomization\.ya?ml$/.test(basename(file)) ||

@@ -59,7 +59,7 @@ export class YamlPart {
   }
 
   /**
-   * The same items. The `items` of a large document are parsed on the way, so that they need not fit in memory
+   * Like `items`, but the items of a large list are parsed one batch at a time, so that they need not fit in memory
    * together.
    */
   eachItem(): Iterable<YamlPart> {
@@ -90,7 +90,7 @@ export class YamlPart {
 /** The documents of a YAML or JSON file. Fails with BAD_SPEC, and the line, where it is no YAML. */
 export const parseYamlDocuments = (text: string, file: string): readonly YamlPart[] => [...eachYamlDocument(text, file)]
 
-/** The same documents, each parsed when it is needed. */
+/** Like `parseYamlDocuments`, but each document is parsed when it is needed. */
 export function* eachYamlDocument(text: string, file: string): Generator<YamlPart> {
   const source: Source = { text, file, lineAt: newLineFinder(text), aliased: 0 }
   for (const document of splitDocuments(text)) {
@@ -109,7 +109,8 @@ export function* eachYamlDocument(text: string, file: string): Generator<YamlPar
 
 /** The roots of the documents in a text, or its first mistake. */
 function parseRoots(text: string): readonly (Node | null)[] | YamlRejection {
-  // The guard takes many spaces for deep nesting, even on a line that has no value.
+  // `guardYaml` rejects deep nesting before the parser sees it. It treats a long indentation as such, even on a line
+  // without a value, so those spaces are replaced by as many line breaks, which keeps the offsets.
   const measured = text.replaceAll(/^ {100,}(?=#|$)/gm, (spaces) => "\n".repeat(spaces.length))
   const refused = guardYaml(measured, { isForeign: true })
   if (refused !== null) return refused
@@ -145,7 +146,7 @@ class Reader {
     const lenient = "says" in strict ? fixIndentation(piece, largestPiece) : undefined
     const roots = lenient === undefined ? strict : parseRoots(lenient.text)
     if ("says" in roots) {
-      // After a quote that is really missing, the first mistake is nearer to the cause.
+      // The error of the unchanged text is reported, because after a missing quote it is nearer to the cause.
       const { offset, says } = "says" in strict ? strict : roots
       throw this.#errorAt(piece, offset, says)
     }
@@ -168,7 +169,8 @@ class Reader {
       this.#source.aliased += anchor.size
       if (this.#source.aliased > aliasedMost + text.length)
         throw refuse(`expected aliases that expand to at most ${aliasedMost} values, found more`)
-      // What an alias stands for may be far away. Its use is what the reader looks for.
+      // The part gets the line at which the alias is used, because the anchor may be far away from the place that a
+      // note is about.
       return new YamlPart(file, outerLine, anchor.part)
     }
     const before = this.#size

@@ -50,13 +50,16 @@ export const serverLines = ({ settings }: HasSettings): readonly InputSetting[] 
 export const peersOf = (server: HasSettings): readonly PeerAddress[] =>
   serverLines(server).map(({ value }) => parseAddress(value))
 
-/** Whether an address stays within the container that uses it. */
+/**
+ * Whether an address is `localhost` inside a container that does not share its machine's network, so that it reaches no
+ * other process.
+ */
 export const isOwn = ({ hosts }: ConfiguredProcess, { host }: PeerAddress): boolean =>
   host === "localhost" && hosts !== undefined && !hosts.includes("localhost")
 
 /**
- * The ports of a ZooKeeper server: that for clients, and that in its own line of the list, which may end with the
- * former.
+ * The client port and the quorum port of a ZooKeeper server. Its own `server.N` line may end with the client port,
+ * after a semicolon.
  */
 function portsOf(server: ConfiguredProcess): readonly string[] {
   const line = settingOf(server, `server.${settingOf(server, "myid")?.value}`)?.value ?? ""

@@ -14,7 +14,10 @@ export interface ClusterProcesses {
   readonly candidates?: Sets
 }
 
-/** Sorts processes into sets. Two processes with a common key are in the same set. */
+/**
+ * Sorts processes into sets, by union-find. Two processes with a common key are in the same set. A key can be a process
+ * itself.
+ */
 function groupByCommonKey(
   processes: readonly ConfiguredProcess[],
   keysOf: (one: ConfiguredProcess) => readonly unknown[],
@@ -40,8 +43,8 @@ function groupEnsembles(servers: readonly ConfiguredProcess[]): Sets {
   const resolve = createResolver(servers)
   return groupByCommonKey(servers, (server) => {
     if (server.cluster !== undefined) return [`cluster ${server.cluster}`]
-    // The file of one server and its dynamic file have no name in common.
     const peers = peersOf(server).filter((peer) => !isOwn(server, peer))
+    // A server's own file that lists no peers has no name by which to match it, so all such files form one set.
     if (server.isAlone && peers.length === 0) return ["files"]
     return peers.flatMap((peer) => [textOf(peer), ...resolve(peer)])
   })

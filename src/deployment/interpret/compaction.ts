@@ -36,6 +36,7 @@ function readValue(
     )
     return undefined
   }
+  // The report lists a value as read, unless it only repeats Kafka's default in a topic or in the defaults of an image.
   if (value !== standard || !(topic || setting.suppliedBy))
     interpretation.take(setting, value, topic && `${name} of ${topic}`, topic)
   return value

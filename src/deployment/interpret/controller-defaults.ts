@@ -31,8 +31,9 @@ function findDisagreement(nodes: readonly KafkaNode[], { name, read }: BrokerDef
 }
 
 /**
- * The controller fills in the replicas of a topic that an admin client creates
- * (`ReplicationControlManager.createTopic`). So a ✓ must also hold for its value, which this returns in the worst case.
+ * A topic that an admin client creates without a replication factor gets the controller's default
+ * (`ReplicationControlManager.createTopic`). So a ✓ must also hold for that value. This returns it in the pass for the
+ * worst case, and otherwise undefined.
  */
 export function pickControllerReplication(
   nodes: readonly KafkaNode[],

@@ -26,6 +26,10 @@ export interface BrokerDefault<T> {
 /** Stands for a minimum that is as high as the replication factor of its topic. */
 export const allReplicas = Number.POSITIVE_INFINITY
 
+/**
+ * The extremes of `min.insync.replicas`: 1 stops least and loses most, all replicas stop most, and 2 stands for a value
+ * that protects records.
+ */
 export const minIsrRange = { best: 1, worst: allReplicas, safest: 2, weakest: 1 } as const
 
 const defineReplication = (name: InputGap): BrokerDefault<number> => ({
@@ -78,7 +82,8 @@ export function resolveDefault<T>(
   const other = [...set, ...all].find(({ value }) => value !== worst.value)
   if (worst.setting !== undefined) interpretation.take(worst.setting, String(worst.value))
   if (other === undefined) return worst.value
-  // The leader's value counts, so the minimum that stops most hides a broker that acknowledges records alone.
+  // Each partition has the minimum of its leader. The result is for the highest minimum, which stops most. That would
+  // hide a broker with the minimum 1, which acknowledges records alone, so such a broker leaves a gap.
   const weak = all.find(({ value }) => value !== worst.value && value === range(processes.length).weakest)
   const { setting, value } = weak ?? other
   const says = `${name} is ${value} for one broker, and ${worst.value} for another. The table is for ${worst.value}`

@@ -60,7 +60,7 @@ export function buildEnsembleLayout(
       unsynced,
       "with forceSync=no, a power failure can lose acknowledged writes. The table is for process crashes",
     )
-  // A different number of servers has the same kind of storage.
+  // If an option or an extreme case replaces the number of servers, the new ones are ephemeral if any in the files is.
   const storage = count !== undefined && { isEphemeral: processes.some(({ ephemeral }) => ephemeral) }
   const all = [...servers, ...observers].map((server) => ({ ...server, ...storage }))
   return {

@@ -106,6 +106,7 @@ function noteOpenVoters(own: readonly ConfiguredProcess[], interpretation: Inter
       `${other.name} has other voters (${votersFor(other)}) than ${first?.name}, so two quorums may form. Give all servers the same list`,
       "anything",
     )
+  // Only a Compose service has `network.joined`. Its replicas all get the same variables.
   const scaled = own.find(({ count, network }) => count > 1 && network?.joined)
   if (scaled !== undefined)
     interpretation.note(
@@ -119,8 +120,8 @@ function noteOpenVoters(own: readonly ConfiguredProcess[], interpretation: Inter
 }
 
 /**
- * Notes a release and a configuration with ZOOKEEPER-2164. It depends on the order of restarts, so it is true only in
- * the worst case.
+ * Notes a release and a configuration with ZOOKEEPER-2164. Whether the bug strikes depends on the order of restarts, so
+ * this returns true only in the pass for the worst case.
  */
 function hitsWildcardBug(own: readonly ConfiguredProcess[], interpretation: Interpretation): boolean | undefined {
   const bug = "ZOOKEEPER-2164"

@@ -142,11 +142,15 @@ function collectUncertainties(
     ...[...noted].flatMap(([gap, same]) => (gap === undefined ? [] : noteTexts(same).map((says) => ({ gap, says })))),
     ...[...guesses].map(([says, gap]) => ({ gap, says })),
   ]
+  // An option that states the size of the quorum closes all gaps about its voters.
   const hasVoters = (overrides.zookeeper ?? overrides.controllers) !== undefined
   return all.filter(({ gap }) => !(hasVoters && gap.endsWith("voters")))
 }
 
-/** A voter that is known to be down explains the lag of the quorum. */
+/**
+ * The note for a quorum in which some voter lags, but the input does not show which. It is not needed if a voter is
+ * known to be down.
+ */
 const unknownVoter = (described: readonly ClusterInput[], servers: ClusterLayout["servers"]): readonly string[] =>
   described.some(({ laggingVoter }) => laggingVoter) && !votersOf({ servers }).some(({ isDown }) => isDown)
     ? [
@@ -161,7 +165,10 @@ const noteTexts = (notes: Readonly<Interpretation["notes"]>): readonly string[] 
     return escapeControlCharacters(places.length === 0 ? says : `${joinTruncated(places, 1)}: ${says}`)
   })
 
-/** A report has room for only a few names, so those that can matter come first. Those of listeners are checked. */
+/**
+ * The stated settings that no result uses. A report has room for only a few names, so those that can matter come first.
+ * The settings of listeners are left out, because the checks of startup read them.
+ */
 const listIgnoredSettings = ({ kafka, ensembles }: ClusterParts): readonly string[] => [
   ...new Set(
     [...kafka, ...ensembles.flat()]

@@ -16,6 +16,8 @@ function serverAt(address: PeerAddress, own: readonly ConfiguredProcess[]): numb
   const listed = lines.filter(
     ({ value }) => address.host !== "localhost" && labelOf(parseAddress(value)) === labelOf(address),
   )
+  // In a StatefulSet, the number at the end of the host name selects the pod. Without known ids, pod 0 is assumed to be
+  // server 1.
   const ordinal = /-(\d+)$/.exec(labelOf(address))?.[1]
   const resolved = createResolver(own)(address).flatMap((one) =>
     one.count === 1

@@ -30,7 +30,7 @@ const processesMost = 10_000
 /** The settings that belong to one process only. */
 const isPerProcess = ({ name }: InputSetting): boolean => /^(node\.id|broker\.id|broker\.rack|zone)$/.test(name)
 
-/** Kafka starts with such a value. */
+/** A `default.replication.factor` of 0 or less. Kafka starts with it, but cannot create a topic with it. */
 const isUnusableDefault = ({ name, value }: InputSetting): boolean =>
   name === "default.replication.factor" && /^(0|-\d+)$/.test(value.trim())
 
@@ -109,6 +109,8 @@ export function buildNodes(parts: ClusterParts, interpretation: Interpretation):
   const unknown = [...new Set([...seenBrokers, ...observers])].filter((id) => !known.has(id)).sort((a, b) => a - b)
   const listed = own.find((one) => !one.isAlone && rolesOf(one).isBroker)
   if (listed !== undefined && unknown.length > 0)
+    // If the files describe none of the brokers that the tool shows, the two are of different clusters, and this
+    // throws.
     noteUnknown(listed, unknown, unknown.length >= seenBrokers.length && seenBrokers.length > 0, interpretation)
   // Brokers usually have the same settings, so one that no file describes gets the settings of the first.
   const ofFirst = observed.find(({ settings = [] }) =>
@@ -172,6 +174,7 @@ function assignIds(
       const says = `${process.name} has the id ${id}, as ${twin?.name} does. Only one of them can run`
       const place = settingOf(process, "node.id") ?? settingOf(process, "broker.id") ?? process
       if (twin === undefined) byId.set(id, process)
+      // The mistake is certain only for a container, and only if no script can change either id.
       else if (process.network && process.unknownSettings && twin.unknownSettings)
         interpretation.reject(place, says, "give each server its own id")
       // The files of single servers may also be variants of each other.

@@ -74,6 +74,8 @@ export function splitIntoClusters(
   // as the only cluster, or as the only one that has all ids in the tools' output.
   const ownerOf = (place: InputLocation & Pick<ConfiguredTopic, "createdThrough">): Named | undefined => {
     const labels = place.createdThrough?.split(".")
+    // A topic that is created through `localhost`, or that has no `createdThrough`, belongs to the last process above
+    // it in the same file.
     const creator =
       labels === undefined || labels[0] === "localhost"
         ? processes.findLast(({ file, line }) => file === place.file && line <= place.line)

@@ -56,6 +56,7 @@ export function assignRacks(
   // At best the voters have a site of their own, which does not fail.
   if (interpretation.pickExtreme(["racks of voters"], { best: true }))
     return servers.map((server) => ({ ...server, rack: own(server) ?? names[without.indexOf(server) % names.length] }))
+  // At worst, all voters without a rack of their own are in the rack that fails.
   const crowded = interpretation.pickExtreme(["racks of voters"], { worst: interpretation.rack ?? names[0] })
   return servers.map((server) => ({
     ...server,

@@ -44,6 +44,8 @@ export function buildServers(
   const isShown = ensemble === undefined && showsKraft(described, parts)
   const withQuorum = isShown && hasVoters(described, parts) ? withVoters(described, parts, interpretation) : described
   const sized = withBrokerCount(withQuorum, parts, overrides, interpretation)
+  // Decides which nodes are controllers: none with ZooKeeper, as many as an option or an extreme case says
+  // (`withVoterCount`), or else those that the input suggests (`withVoters`).
   let nodes = sized
   if (ensemble !== undefined)
     nodes = sized.filter(({ isBroker }) => isBroker).map((node) => ({ ...node, isController: false }))
@@ -101,7 +103,11 @@ function readDirectories(node: KafkaNode): Pick<LayoutServer, "logDirectories" |
   return { ...(logDirectories > 1 && { logDirectories }), ...(hasMetadataDisk && { hasMetadataDisk }) }
 }
 
-/** `--racks` says where the servers run. Kafka knows that only from `broker.rack`, unless no file has the settings. */
+/**
+ * Whether Kafka spreads replicas over the racks. It does not know a `zone`, which only says where a process runs.
+ * `--racks` says no more than that either, so it needs a broker that has `broker.rack`, gets it at startup, or has no
+ * file at all.
+ */
 function isRackAware(nodes: readonly KafkaNode[], overrides: ClusterOverrides): boolean {
   const brokers = nodes.filter(({ isBroker }) => isBroker)
   if (overrides.racks === undefined) return !brokers.some((node) => rackOf(node)?.name === "zone")
@@ -151,6 +157,7 @@ function withBrokerCount(
 ): readonly KafkaNode[] {
   const { kafka, topics, observed } = parts
   const brokers = nodes.filter(({ isBroker }) => isBroker)
+  // The part of the input that shows how many brokers there are, if any does.
   const place =
     kafka.find((one) => !one.isAlone && one.count > 0 && rolesOf(one).isBroker) ??
     observed.find(({ role, settings }) => role !== "controller" && settings === undefined) ??
@@ -171,6 +178,7 @@ function withBrokerCount(
     (isKnown ? leastBrokers(brokers.length, place, parts, interpretation) : Math.min(assumed, 1_000))
   if (overrides.brokers === undefined && !isKnown) interpretation.assume(`${count} brokers`)
   const kept = new Set(brokers.toSorted((a, b) => Number(b.isController) - Number(a.isController)).slice(0, count))
+  // The node whose settings the added brokers copy.
   const model = brokers[0] ?? {
     ...nodeLike(undefined, 0),
     settings: [...parts.defaults, ...sharedProcesses(parts).flatMap((one) => one.settings)],

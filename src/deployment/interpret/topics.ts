@@ -79,6 +79,8 @@ export function buildTopics(
   const ofKafka = defaultsOfRelease(context)
   const recommended = { ...ofKafka, ...recommendedSettings(toRelease(release)) }
   const usual = Math.min(recommended["default.replication.factor"], brokers.length)
+  // The value of a setting that nothing states: Kafka's default if there are files, and otherwise the recommended
+  // value, up to `most`.
   const omitted = (name: NumericDefault, most = usual): number =>
     hasFiles ? ofKafka[name] : Math.min(recommended[name], most)
   let ofControllers: number | undefined
@@ -125,7 +127,8 @@ export function buildTopics(
   // Kafka 0.10 has no transactions, and creates its topic for offsets on the brokers that there are (KIP-115).
   const isEarly = toRelease(release).isBefore("0.11")
   const ofOffsets = (): number => ofBrokers(offsetsReplication, omitted("offsets.topic.replication.factor"))
-  // A topic's listing does not show whether its minimum is its own, or a default that `__consumer_offsets` has too.
+  // `__consumer_offsets` inherits the brokers' minimum. Without their settings, a minimum in a topic's listing may be
+  // that topic's own or the brokers' default, so it stays open whether this topic has it too.
   const offsetsMinimum = (): number => {
     const isShown = isDescribed || brokers.some((broker) => settingOf(broker, defaultMinIsr.name))
     if (isShown) return minimum()
@@ -160,7 +163,8 @@ export function buildTopics(
   const own = [...listed.values()]
     .filter(({ name }) => name !== offsetsName && name !== transactionsName)
     .map((topic) => buildTopic(topic, { replicas: ofListed, minimum, unclean }, overrides))
-  // The output of a tool may have Kafka's own topics only, and then nothing is known of others.
+  // If a tool's output lists only Kafka's internal topics and no file describes a broker, the result is for those
+  // topics. Without any topic, it is for one with the brokers' defaults, whose name is null.
   const shown = isDescribed ? [] : [offsets, transactions ?? []].flat().filter(({ name }) => listed.has(name ?? ""))
   const named = own.length > 0 ? own : shown
   const all = named.length > 0 ? named : [buildTopic({ name: null }, { replicas, minimum, unclean }, overrides)]

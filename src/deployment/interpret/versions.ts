@@ -35,7 +35,8 @@ export function chooseProfiles(
   interpretation: Interpretation,
 ): ReleaseProfiles | undefined {
   const system = systemOf(kind)
-  // The last release that refuses all writes if the minimum is above the copies.
+  // If the release is open, the worst case is 3.6. It is the last one that refuses all `acks=all` writes if
+  // `min.insync.replicas` exceeds the replication factor.
   const release = overrides.kafka ?? interpretation.pickExtreme(["release"], { worst: "3.6" })
   const kafka =
     release === undefined ? findOldestProfile(kafkaOf(parts), system, interpretation) : findProfile(release, system)
@@ -51,7 +52,10 @@ function findProfile(release: string, system: "cluster" | "kraft"): string {
   return found.profile.name
 }
 
-/** The first release that each model has rules for. They are closer to an older release than the current ones are. */
+/**
+ * The first release that each model has rules for. An older release is modelled as this one, whose rules are the
+ * nearest.
+ */
 const earliest = { cluster: "0.10.2", kraft: "3.3", zookeeper: "3.4.14" } as const
 
 function findOldestProfile(

@@ -126,7 +126,10 @@ function inferVoterIds(
   ]
 }
 
-/** The same with so many voters as an option says. They run on brokers if the files have that. */
+/**
+ * Makes exactly `count` nodes controllers, as an option or an extreme case asks. They run on brokers if the first
+ * controller of the input does.
+ */
 export function withVoterCount(nodes: readonly KafkaNode[], count: number): readonly KafkaNode[] {
   const model = nodes.find(({ isController }) => isController)
   const candidates = model?.isBroker ? nodes : nodes.filter(({ isController }) => isController)

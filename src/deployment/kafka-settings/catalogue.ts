@@ -35,7 +35,7 @@ export const loadTable = (kind: SettingScope): readonly SettingDefinition[] =>
       .map(parseSetting),
   )
 
-/** The settings of one release, by name. */
+/** The settings of one release, by name. `release` is 100 × major + minor, such as 309 for Kafka 3.9. */
 export const loadCatalogue = (kind: SettingScope, release: number): ReadonlyMap<string, SettingDefinition> =>
   cached(catalogues, `${kind} ${release}`, () => {
     const own = loadTable(kind).filter(({ releases }) => isInRange(release, releases))

@@ -83,7 +83,8 @@ export function resolveClusterKey(document: SpecDocument, options: KeyOptions = 
         isPlan || hasTransactions || reachesCoordinators(cluster.layout, events) ? "coordinators" : "none",
       hasOwnTopics,
     },
-    // An incident chooses its level of detail by its events.
+    // A KRaft scenario models the quorum's Raft protocol by default. An incident gets no such preset, because it
+    // chooses its grain by its events.
     { config: own, overrides, preset: model === "kraft" && events === undefined ? { kraft: { grain: "raft" } } : {} },
   )
   return { ...document, data: { ...data, model, config }, source }
@@ -104,6 +105,8 @@ function reachesCoordinators(layout: ClusterLayout, events: readonly EventWords[
       .some((topic) => !canExist(layout, topic))
   )
     return true
+  // The rest estimates whether the events can stop an internal topic. `away` counts the brokers that they name, by id,
+  // by site or by role, and `voters` counts the voters among the affected servers.
   const words = events.flatMap(([, ...args]) => args)
   const hasSites = hasEvent(events, /(rack|site)$/i)
   const named = brokersOf(layout).filter(({ id }) => hasSites || words.includes(String(id)))
@@ -113,7 +116,7 @@ function reachesCoordinators(layout: ClusterLayout, events: readonly EventWords[
   const isOnBrokers = layout.metadata.kind !== "kraft" || layout.metadata.onBrokers
   const away =
     named.length + words.filter((word) => word === "leader").length + (isOnBrokers ? count(/-controller/) : 0)
-  // Without a quorum, no ISR can shrink.
+  // Without a quorum no ISR can shrink, so a single stopped broker then blocks the writes to its partitions.
   const voters = isKraft && isOnBrokers ? away : count(isKraft ? /-controller/ : /-zookeeper/)
   if (away > 0 && 2 * voters >= votersOf(layout).length) return true
   return Object.values(internalTopicsOf(layout))

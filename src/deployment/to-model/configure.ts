@@ -39,7 +39,10 @@ export function configureCluster(cluster: InterpretedCluster, use: ClusterUse, o
   // The part of a configuration that the user has not replaced. Only there can a gap still matter.
   const open = (some: Settings): Settings => dropReplaced(system, some, [...written, ...set], [])
   const read = dropReplaced(system, mergeConfigs(config, own.preset ?? {}), written, set)
-  /** As for a requirement of `survive`, a gap matters if the worst or the weakest cluster that it allows is another one. */
+  /**
+   * Whether a gap can change the result. Some always can. Any other does if the worst or the weakest cluster that it
+   * allows gives another configuration, or more doubts.
+   */
   function matters(gap: InputGap): boolean {
     if (["anything", "unseen", "start", "unity of voters"].includes(gap)) return true
     return (["worst", "weakest"] as const).some((towards) => {
@@ -59,7 +62,7 @@ export function configureCluster(cluster: InterpretedCluster, use: ClusterUse, o
       notes: [
         `${isChanged ? "Read, before your own settings" : "Read"}: ${summarise(cluster)}`,
         ...(assumed.length === 0 ? [] : [`Not in the input, so assumed: ${assumed.join(", ")}`]),
-        // A model of Kafka has one profile, that of Kafka.
+        // The model `cluster` takes only a profile of Kafka, so a note about ZooKeeper's profile would be untrue.
         ...ofReader
           .filter((note) => model !== "cluster" || !note.includes("modelled as zookeeper-"))
           .map(withOwnAdvice),

@@ -11,7 +11,8 @@ export function listEventWords(events: unknown): readonly EventWords[] {
   const all: [string, ...string[]][] = []
   for (const text of listTexts(events)) {
     const [name, ...args] = text.split(/\s+/).filter((word) => word !== "")
-    // A comma also separates the brokers of one event.
+    // `listTexts` splits at commas, which also separate the brokers of one event, as in `crash 1,2`. So a text that
+    // begins with a number belongs to the event before it.
     if (name !== undefined && /^\d+$/.test(name)) all.at(-1)?.push(name, ...args)
     else if (name !== undefined) all.push([name, ...args])
   }

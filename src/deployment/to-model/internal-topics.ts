@@ -17,7 +17,7 @@ import type { ClusterUse, ConfigPart } from "./use.ts"
 const hasCoordinators = ({ internalTopics, events = [] }: ClusterUse): boolean =>
   internalTopics === "coordinators" && !hasEvent(events, /^(delete-records|apply-retention)$/)
 
-/** The first replica leads at the start of a run. */
+/** The replicas with the present leader first, because the model starts with the first replica as the leader. */
 export const orderReplicas = ({ leader, replicas }: ObservedPartition): readonly number[] =>
   replicas.toSorted((a, b) => Number(b === leader) - Number(a === leader))
 
@@ -36,6 +36,8 @@ export function convertInternalTopics(
     ...(partitions === undefined
       ? {
           partitions: findModelledValue(cluster, count),
+          // A replication factor above the number of brokers is kept, so that the topic cannot be created in the model
+          // either.
           replicationFactor: Math.min(
             replicationFactor,
             modelSizeMax,

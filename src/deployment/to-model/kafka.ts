@@ -29,7 +29,8 @@ export function convertKafka(cluster: InterpretedCluster, use: ClusterUse): Conf
     partitions: topic.partitions?.map((one) => ({ ...one, replicas: orderReplicas(one).slice(0, modelSizeMax) })),
   })
   const internal = Object.values(internalTopicsOf(layout)).flat()
-  // The output of a tool may have only internal topics.
+  // If a tool's output has only internal topics, `layout.topics` has those. Their settings then serve for a topic
+  // without a name.
   const own = layout.topics.map((one) => (internal.includes(one) ? { ...one, name: null, partitions: undefined } : one))
   // A topic without a name stands for those that clients will create with the brokers' defaults.
   const unlisted = own.find(({ name }) => name === null)
@@ -99,7 +100,9 @@ export function convertKafka(cluster: InterpretedCluster, use: ClusterUse): Conf
         ]),
     ...doubtPresentState(layout, topics, use),
   ]
-  // Only a reduced cluster has stand-ins for the partitions of internal topics that are on other brokers than the first.
+  // The model runs one partition of each internal topic. Only a reduced cluster also has stand-ins for the other
+  // partitions, which may be on other brokers. An incident that needs them gets a limit of 0 partitions, which forces
+  // the reduction.
   const isSpread = internal.some((one) => one.partitions?.some(({ replicas }) => replicas.length < all.length))
   const needsStandIns = isSpread && events !== undefined && coordinators.config.transactions !== undefined
   const ofPartitions = hasPartitions && partitions > manyPartitions.partitions ? manyPartitions : use.limits
@@ -107,7 +110,10 @@ export function convertKafka(cluster: InterpretedCluster, use: ClusterUse): Conf
   return { config: { kafka, ...coordinators.config }, notes, doubts, limits }
 }
 
-/** The user has not asked for the partitions of `num.partitions` one by one, so they do not make each step slow. */
+/**
+ * The limits for a topic that gets its partitions from `num.partitions`. The user has not asked for each of them, so a
+ * large number is reduced early, because it would make each step slow.
+ */
 const manyPartitions = { ...wholeSize, partitions: 12 }
 
 type NamedTopic = ClusterTopic & { readonly name: string }

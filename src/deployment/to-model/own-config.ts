@@ -26,7 +26,10 @@ function listKeys(system: System, config: unknown): readonly { readonly at: Data
 export const listSetKeys = (system: System, config: unknown): readonly DataPath[] =>
   listKeys(system, config).map(({ sets }) => sets)
 
-/** The same for `--set`, whose paths are also split within Kafka's names. */
+/**
+ * The keys of the model that `--set` sets. Its paths are split at every dot, also within a name such as
+ * `min.insync.replicas`, so that name is joined again. It begins after the section, or after the name of a topic.
+ */
 export const listOverriddenKeys = (system: System, overrides: readonly Override[]): readonly DataPath[] =>
   overrides.flatMap(({ path, value }) => {
     const depth = path[1] === "topics" ? 3 : 1
@@ -53,6 +56,7 @@ const dependencies: readonly (readonly [RegExp, RegExp])[] = [
 ]
 
 function dependsOn(changed: DataPath, path: DataPath): boolean {
+  // A topic's keys have the path `kafka.topics.NAME.KEY`. Its replica lists and its sizes depend on each other.
   const isOfReplicas = ["replicationFactor", "partitions"].includes(String(changed[3])) && path[3] === "replicas"
   const isStated = changed[3] === "replicas" && ["replicationFactor", "partitions"].includes(String(path[3]))
   if (isOfReplicas || isStated) return sameKey(changed.slice(0, 3), path.slice(0, 3))
@@ -75,7 +79,7 @@ export function dropReplaced(
   return prune(dropped.reduce<unknown>((config, { at }) => withValue(config, at, undefined), read)) as Settings
 }
 
-/** The same data without keys that have no value, and without racks that have lost their members. */
+/** Removes the keys whose value is undefined, and a map of `racks` or `weights` that has become empty. */
 export function prune(data: unknown): unknown {
   if (!isRecord(data)) return data
   const entries = Object.entries(data).map(([key, value]) => [key, prune(value)] as const)

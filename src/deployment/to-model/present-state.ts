@@ -7,7 +7,10 @@ import { type ClusterLayout, isEnsemble, type LayoutServer, nameOf } from "../la
 import type { EventWords } from "./events.ts"
 import type { ClusterUse } from "./use.ts"
 
-/** The event for a server, such as `crash 2` or `lose-zookeeper-disk 1`. */
+/**
+ * The event for a server, such as `crash 2` or `lose-zookeeper-disk 1`. Beside Kafka, the kind of a voter is put after
+ * the first word.
+ */
 function formatEvent(layout: ClusterLayout, { kind, id, seat }: LayoutServer, name: string): string {
   if (kind === "broker") return `${name} ${id}`
   return `${isEnsemble(layout) ? name : name.replace(/^\w+/, `$&-${kind}`)} ${seat}`

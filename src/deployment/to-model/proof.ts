@@ -8,6 +8,10 @@ import type { ClusterSearch } from "./search.ts"
 
 type Settings = Readonly<Record<string, unknown>>
 
+/**
+ * The simplest quorum of each model, because it never fails here: KRaft as one log, or one ZooKeeper server whose
+ * messages arrive at once.
+ */
 const quorums: Readonly<Record<string, Settings>> = {
   kraft: { kraft: { grain: "log" } },
   cluster: { zookeeper: { servers: 1 }, prompt: ["zookeeper"] },

@@ -21,7 +21,10 @@ export interface ClusterSearch {
   readonly ephemeral: readonly number[]
 }
 
-/** In a larger cluster, random faults seldom hit the replicas of one partition, and each step takes longer. */
+/**
+ * A larger cluster is reduced to this size, because random faults would seldom hit the replicas of one partition, and
+ * each step would take longer.
+ */
 const limits = { brokers: 6, partitions: 3 } as const
 
 const ofBrokers = {
@@ -73,8 +76,10 @@ export function planClusterSearches(
       model,
       about: `${clusters.length > 1 ? `The cluster ${name}` : "This cluster"} under overlapping failures: ${describeFailures(model, config)}`,
       config,
+      // The faults that `budgets` does not name are switched off.
       otherBudgets: 0,
-      // A real cluster has also been restarted, and the traces of some bugs begin that way.
+      // `check` also replays the stored traces of known bugs. They may keep their own initial state, because some begin
+      // in a cluster that has been restarted, as a real one has too.
       ...(model !== "zookeeper" && { tracesMaySet: ["start"] }),
       run: { runs: Math.ceil((usualRuns[model] * weighSize(model, config)) / clusters.length), seed: 1 },
     }
@@ -93,7 +98,10 @@ function describeFailures(model: ModelCluster["model"], config: Settings): strin
   return `crashes, ${ofDisks}timeouts${hasRacks ? ", rack failures" : ""} and network partitions`
 }
 
-/** The cost of a run grows with the servers, and with the partitions. */
+/**
+ * The share of `usualRuns` that a cluster gets. It is at most 1, and falls with the servers and the partitions, which
+ * make a run slower.
+ */
 function weighSize(model: ModelCluster["model"], config: Settings): number {
   const servers = Number(model === "zookeeper" ? config.servers : partAt(config, ["kafka", "brokers"]))
   const topics = Object.values(partAt(config, ["kafka", "topics"]) ?? {}) as readonly { replicas?: unknown[] }[]
@@ -101,7 +109,7 @@ function weighSize(model: ModelCluster["model"], config: Settings): number {
   return Math.min(1, 3 / servers) * Math.min(1, 2 / (partitions + 1))
 }
 
-/** A short search hits only some of them. */
+/** Names the known bugs of the release from the catalogue, because a short search hits only some of them. */
 function describeReleaseBugs(cluster: InterpretedCluster): readonly string[] {
   const isAlone = isEnsemble(cluster.layout)
   const { release, defects = [] } = (isAlone ? findEnsembleBugs : findReleaseBugs)(cluster) ?? {}

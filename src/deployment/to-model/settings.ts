@@ -29,7 +29,7 @@ export function findCommonValue({ brokerSettings }: InterpretedCluster, name: st
   return others.length === 0 ? value : undefined
 }
 
-/** The same for one of the `modelled` settings, if the model takes that value. */
+/** The value that all brokers have for one of the `modelled` settings, if the model takes that value. */
 export function findModelledValue(cluster: InterpretedCluster, name: string): string | number | boolean | undefined {
   const value = findCommonValue(cluster, name)
   if (value === undefined || !modelled[name]?.test(value.toLowerCase())) return undefined

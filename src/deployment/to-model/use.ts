@@ -4,7 +4,7 @@ import type { Settings } from "./settings.ts"
 
 /** What a configuration is for. */
 export interface ClusterUse {
-  /** Those of an incident. In a search, anything may happen. */
+  /** The events of an incident. Absent for a search, in which any fault may happen. */
   readonly events?: readonly EventWords[] | undefined
   /** Whether the events are a change plan. Any server may fail in it, and an ephemeral one then loses its disk. */
   readonly isPlan?: boolean
@@ -23,7 +23,7 @@ export interface ConfigPart {
   readonly config: Settings
   /** What the model does not have of the real cluster. */
   readonly notes: readonly string[]
-  /** The same, where a pass would be untrue without it. */
+  /** Each difference from the real cluster that could make a pass untrue of it. */
   readonly doubts: readonly string[]
   readonly limits?: ClusterSource["limits"]
 }

@@ -27,7 +27,8 @@ function tryReadText(path: string): string | undefined {
   try {
     const stat = statSync(path)
     if (!stat.isFile() || stat.size > bytesMost) return undefined
-    // The files that describe this process have the size 0 too.
+    // A file of size 0 is not opened. The files under /proc report that size too, and would reveal this process's
+    // environment.
     return stat.size === 0 ? "" : decodeInput(readFileSync(path), path)
   } catch {
     return undefined

@@ -108,6 +108,8 @@ function apply(
     )
     const to = sources.pop() ?? ""
     for (const source of sources) {
+      // Docker copies a file into the target if that is a folder. The image is not available, so the two names must
+      // suggest that.
       const isInto = /(^\.|\/|\/s?bin)$/.test(to) && /\w\.\w+$/.test(source)
       const target = posix.resolve(stage.folder, to, isInto ? posix.basename(source) : "")
       stage.copies.push({ target, source: resolvePath(context, `./${source}`), file, line })

@@ -11,6 +11,7 @@ export function createHostLookup(
       hosts.get(name)?.add(alias)
     }
   return (name) => {
+    // With `network_mode: service:NAME`, a service is also reached under the names of that other service.
     const shared = /^service:(.*)$/.exec(modeOf(services.get(name) ?? []) ?? "")?.[1]
     return [...new Set([...(hosts.get(name) ?? []), ...(hosts.get(shared ?? name) ?? [])])]
   }

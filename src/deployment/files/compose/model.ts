@@ -10,7 +10,10 @@ import { type ProjectFiles, resolvePath } from "./disk.ts"
 import { parseEnvFile } from "./env-file.ts"
 import { type ComposeLayer, type ComposeValue, itemsOf, layersAt, valueAt, valueIn, valuesAt } from "./layers.ts"
 
-/** The keys of a service in format 1, which has no `services`. */
+/**
+ * The keys of a service in version 1 of the Compose file format, which has its services at the top and no key
+ * `services`.
+ */
 const ofFormat1 =
   /^(image|build|dockerfile|extends|command|entrypoint|environment|env_file|ports|expose|(external_)?links|extra_hosts|volumes(_from)?|volume_driver|(host|domain|container_)name|net|dns(_search)?|restart|labels|log_(driver|opt)|user|working_dir|privileged|tty|stdin_open|read_only|pid|ipc|ulimits|devices|cap_(add|drop)|security_opt|stop_signal|shm_size|mem(swap)?_limit|cpu(set|_shares|_quota))$/
 
@@ -26,7 +29,10 @@ export function isFormat1(root: YamlPart): boolean {
   return root.at("services") === undefined && services.every(isService) && services.some(hasImage)
 }
 
-/** The variables of a project: those of an outer project, then those of its files. `PWD` is its folder. */
+/**
+ * Builds the lookup for the variables of a project. Those of an including project (`outer`) win, then `PWD`, which is
+ * `folder`, and then those in the env files at `paths`.
+ */
 export function createScope(
   folder: string,
   paths: readonly string[],

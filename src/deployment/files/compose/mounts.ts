@@ -113,6 +113,7 @@ function readConfig(
   ]
 }
 
+/** Whether a path is in `/dev/shm`, a file system in memory. */
 export const isSharedMemory = (path: string): boolean => /^\/dev\/shm(\/|$)/.test(path)
 
 /** The mount that holds a path: the deepest one. */

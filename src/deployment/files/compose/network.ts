@@ -44,6 +44,10 @@ function extraHostsOf(service: readonly ComposeLayer[]): readonly Pair[] {
   })
 }
 
+/**
+ * Returns the port of the machine and that of the container. The short syntax is `[[IP:]MACHINE:]CONTAINER`, so it is
+ * read from its end.
+ */
 function parsePort(port: ComposeLayer): Pair {
   const short = valueIn(port)?.value.replace("/tcp", "").split(":")
   const [inner = "", outer = ""] =

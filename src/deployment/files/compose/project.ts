@@ -66,7 +66,10 @@ export function readComposeProject(
   const topics: ConfiguredTopic[] = []
   const unused: UnusedInput[] = []
   const inactive: ComposeService[] = []
+  // The first service that has each container name, and each ZooKeeper data folder. A later one with the same key
+  // conflicts with it.
   const owners = new Map<string, string>()
+  // The Compose profiles that some service has. Any other that the user has asked for is reported as unused.
   const offered = new Set(["*"])
   for (const [name, layers] of services) {
     const service = serviceOf(name, layers, services)
@@ -135,7 +138,10 @@ export function readComposeProject(
   }
 }
 
-/** A service stands where it is first defined, which is not in a service that it extends. */
+/**
+ * Gives a service the place of its first definition. The layers of a service that it extends come before its own, so a
+ * layer is skipped if the next one has `extends`.
+ */
 function serviceOf(name: string, layers: readonly ComposeLayer[], others: ComposeService["others"]): ComposeService {
   const own = layers.find((_, index) => layers[index + 1]?.part.at("extends") === undefined)
   return { name, layers, others, file: own?.file ?? "", line: own?.part.line ?? 1 }
@@ -167,7 +173,10 @@ function countContainers(
   throw newInputError(replicas, `expected a number of containers from 0 to 9999, found ${replicas.value}${advice}`)
 }
 
-/** Only servers are rejected, and the mistakes of a service that does not start do not matter. */
+/**
+ * Whether a service that does not start is a server. `read` throws only for servers, so an error counts as a yes. The
+ * error is dropped, because the mistakes of such a service do not matter.
+ */
 function mayBeServer(read: () => unknown): boolean {
   try {
     return read() !== undefined

@@ -74,6 +74,7 @@ export function readServer(
   const hasMode = found.settings.some(
     ({ name, suppliedBy }) => /^(process\.roles|zookeeper\.connect)$/.test(name) && !suppliedBy,
   )
+  // Without its `env_file`, a broker is read only if the other settings show whether it uses KRaft or ZooKeeper.
   const lost = missing.map((path): InputNote => {
     if (found.kind === "broker" && !hasMode)
       throw newInputError(
@@ -92,7 +93,8 @@ export function readServer(
     if (mount !== undefined) return mount.isMemory ? mount : []
     return isSharedMemory(folder) ? (found.settings.find((one) => one.value.includes(folder)) ?? service) : []
   })
-  // In a swarm, each machine has its own volumes. Some images add the name of the container to their default folder.
+  // `storage` serves to find servers that share a data folder, so it is left out where equal paths prove nothing. In a
+  // swarm, each machine has its own volumes. And some images add the container's name to their default folder.
   const isLocal = layersAt(layers, "deploy", "placement").length === 0
   const isOwnFolder =
     !found.isDataSure && /^(wurstmeister|debezium|unknown)$/.test(parseImage(container.image?.text ?? "").family)
@@ -105,6 +107,7 @@ export function readServer(
       ? { ...locationOf(mount ?? service), says, gap: "start" }
       : []
   })
+  // The metadata folder is the last of `dataFolders`. It has its own disk if no other folder is on its mount.
   const disks = folders.map(({ mount }) => mount)
   return {
     ...found,
@@ -117,7 +120,10 @@ export function readServer(
   }
 }
 
-/** With `build`, `image` only names the result. The base says more, unless it is just a system or a Java. */
+/**
+ * The image that says how a server is configured. With `build`, `image` only names the result, so the Dockerfile's base
+ * image is preferred, unless that is a general one such as a Linux or a JDK.
+ */
 function imageOf(layers: readonly ComposeLayer[], built: BuiltImage | undefined): Container["image"] {
   if (built !== undefined && /kafka|zookeeper|confluent|cp-|redpanda|\$/i.test(parseImage(built.from.text).title))
     return built.from

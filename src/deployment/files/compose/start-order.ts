@@ -9,7 +9,10 @@ type Services = ReadonlyMap<string, readonly ComposeLayer[]>
 const settingOf = ({ settings }: ConfiguredProcess, name: string): string =>
   settings.find((one) => one.name === name)?.value ?? ""
 
-/** A broker answers only once it is registered. ZooKeeper answers `ruok` without a quorum, and little else. */
+/**
+ * Whether a server's health check passes only once there is a quorum. A broker serves clients only after it has
+ * registered with the quorum. Without a quorum, ZooKeeper responds to `ruok` and little else.
+ */
 function needsQuorum(process: ConfiguredProcess, layers: readonly ComposeLayer[]): boolean {
   const test = [valueAt(layers, "healthcheck", "test") ?? [], valuesAt(layers, "healthcheck", "test")]
     .flat()
@@ -32,6 +35,7 @@ export function noteStartOrder(processes: readonly ConfiguredProcess[], services
   /** The condition with which a service waits for a quorum, also through other services. */
   function findWait(name: string, kind: ConfiguredProcess["kind"]): ComposeValue | undefined {
     return cached(waits, `${kind} ${name}`, () => {
+      // This provisional entry ends the recursion if `depends_on` has a cycle.
       waits.set(`${kind} ${name}`, undefined)
       const layers = services.get(name) ?? []
       const listed = valuesAt(layers, "depends_on").map(({ value }) => [value, []] as const)

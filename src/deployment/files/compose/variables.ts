@@ -58,8 +58,8 @@ export function readVariables(
 }
 
 /**
- * Compose refuses a project in which `${NAME:?}` has no value. It would also look in its environment, so a variable of
- * this process passes, though its value is not used.
+ * Throws if a `${NAME:?}` has no value, because Compose refuses such a project. Compose would also look in the shell's
+ * environment, so a variable that this process has is accepted, although its value is not used.
  */
 export function refuseMissingVariables(
   { part, file, scope }: Omit<ComposeLayer, "folder">,

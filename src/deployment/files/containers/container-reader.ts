@@ -81,9 +81,10 @@ export class ContainerReader {
     // Many build wurstmeister's image themselves. Its command shows that.
     const isFork = isUnknown && container.command?.join(" ") === "start-kafka.sh" && this.strayFiles.length === 0
     this.image = isFork ? parseImage("wurstmeister/kafka") : image
+    // The Dockerfile of a self-built image often names its release in this variable.
     const built = isUnknown ? this.variables.get("KAFKA_VERSION") : undefined
     const isRelease = built !== undefined && /dockerfile/i.test(built.file) && /^[0-4](\.\d+){2,3}$/.test(built.value)
-    // With KRaft, a tag such as 1.0.0 counts the image's own releases.
+    // A tag below 2.8 together with KRaft settings cannot be a release of Kafka. It is the image's own version number.
     const isOwnTag =
       /^([01]\.|2\.[0-7]\.)/.test(image.tag.replace(/^2\.1\d-/, "")) &&
       container.variables.some(({ name }) => /PROCESS_ROLES|QUORUM_VOTERS/.test(name))
@@ -106,7 +107,10 @@ export class ContainerReader {
     this.notes.push({ file, line, says, gap })
   }
 
-  /** A note about some settings or variables. A reader that learns their values in another way leaves it out. */
+  /**
+   * Adds a note about some settings or variables. A caller that learns their values in another way finds the note by
+   * `names`, and drops it.
+   */
   noteAbout(
     names: readonly string[],
     gap: InputGap | undefined,

@@ -64,6 +64,8 @@ export function readContainer(container: Container): ContainerServer | undefined
   const start = findStart(reader)
   const kind = start && detectServerKind(reader, start)
   if (start === undefined || kind === undefined) return undefined
+  // Only a direct start has `words`, the arguments of the start script. `isPlain` says that its command shows all
+  // settings, and `path` is the configuration file that it names.
   const { drafts, followed, isPlain, path } =
     "words" in start ? readDirectSettings(reader, start) : readImageSettings(reader, start, kind)
   const dynamic = kind === "zookeeper" ? [...readDynamicSettings(reader, drafts), ...readMountedId(reader, drafts)] : []
@@ -104,11 +106,14 @@ export function readContainer(container: Container): ContainerServer | undefined
     kind === "broker" ? (settled("log.dirs") ?? settled("log.dir") ?? "/tmp/kafka-logs") : settled("dataDir")
   const data = kind === "broker" ? (last.get("log.dirs") ?? last.get("log.dir")) : last.get("dataDir")
   const isMoved = edited.has("log.dirs") || edited.has("log.dir")
+  // Whether the image of Apache or Confluent starts the server with its own script.
   const isStock = start.by === "image" && /^(apache|confluent)$/.test(reader.image.family)
-  // Confluent's ZooKeeper has no variable for its folders.
+  // Whether a default data folder is certain: the command shows all settings, or it is Confluent's ZooKeeper, which has
+  // no variable for its folders.
   const isFixed = isPlain === true || (isStock && kind === "zookeeper" && opaque === undefined)
   const isDataSure = data !== undefined && !data.isUnknown && !isMoved && (!data.suppliedBy || isFixed)
-  // The release of an image with both servers is that of Kafka.
+  // Some Kafka images can also start ZooKeeper. Their tag is a release of Kafka, so it is not the version of that
+  // server.
   const value = kind === (reader.image.kind ?? "broker") ? reader.release : undefined
   if (isStock) noteDynamicQuorum(reader, last)
   if (isStock && opaque === undefined) noteUnmountedFiles(reader, last)
@@ -116,6 +121,7 @@ export function readContainer(container: Container): ContainerServer | undefined
   noteHeap(reader, last)
   const metadataFolder = kind === "broker" ? settled("metadata.log.dir") : undefined
   const unknown = [...edited, ...[...last.values()].flatMap(({ name, isUnknown }) => (isUnknown ? name : []))]
+  // Whether all sources of the settings were read. Only then does the server get `unknownSettings`.
   const isRead = opaque === undefined && !reader.notes.some(({ gap }) => gap === "settings" || gap === "unset")
   return {
     kind,
@@ -147,7 +153,11 @@ function noteDynamicQuorum(reader: ContainerReader, last: ReadonlyMap<string, Dr
   reader.noteGap("start", says, bootstrap)
 }
 
-/** Only the images of Apache and Confluent build the file from nothing. The others edit a sample file. */
+/**
+ * Lists the settings that a server may get without the files showing it, and those that its image requires. Only the
+ * images of Apache and Confluent build the configuration from nothing. The others edit a sample file, which may supply
+ * any of the `connectionSettings`.
+ */
 function describeStartup(
   { image }: ContainerReader,
   { by }: ServerStart,
@@ -169,8 +179,8 @@ function describeStartup(
 }
 
 /**
- * The settings that the script of an image gives. A program that cannot be read may use a mounted file that this script
- * ignores.
+ * The settings that the script of an image gives. If a program that cannot be read starts the server, it may use a
+ * mounted `server.properties` that the script would ignore. That file then replaces the image's defaults.
  */
 function readImageSettings(reader: ContainerReader, start: ServerStart, kind: ContainerServer["kind"]): StartSettings {
   if (kind === "zookeeper") return { drafts: readZooKeeperSettings(reader) }

@@ -11,7 +11,10 @@ const leading = /^(exec|nohup|env|time|sudo|source|\.)$/
 const succeeding =
   /^(\w+=.*|export|unset|set|cd|cp|mv|rm|ln|mkdir|touch|chmod|chown|echo|printf|cat|tee|sed|envsubst|sleep|true|:|\})$/s
 
-/** Options are not interpreted, and `sudo` hides the container's variables from a shell or an image's script. */
+/**
+ * Whether a launcher such as `env` may change the variables of its program. That is assumed if it has an option,
+ * because options are not interpreted. And `sudo` hides the container's variables from a shell or an image's script.
+ */
 const changesVariables = (word: string, next = ""): boolean =>
   (/^(exec|env|time|sudo)$/.test(word) && next.startsWith("-")) || (word === "sudo" && /sh$|\/docker\//.test(next))
 
@@ -23,7 +26,10 @@ export function dropLaunchers(all: ShellCommand): ShellCommand {
   return withWords(all, all.slice(first), { isSourced: all.slice(0, first).some((word) => /^(source|\.)$/.test(word)) })
 }
 
-/** Whether a command may not run, although the server starts. The tests that its `start` needs too have succeeded then. */
+/**
+ * Whether a command may be skipped although the server starts: it is in a branch, or follows an `&&` whose left side
+ * may fail. A condition that the server's `start` depends on too does not count, because it must have held.
+ */
 export function isUncertain({ isOptional, needs = [] }: ShellCommand, start: ShellCommand = []): boolean {
   const mayFail = ([first = ""]: ShellCommand): boolean =>
     !succeeding.test(first) && !succeeding.test(posix.basename(first))
@@ -71,6 +77,7 @@ export function listComputedVariables(words: ShellCommand): readonly string[] {
 
 const variableTest = (flag: string): string => String.raw`(?:\[\[?|test) ${flag} "?\$\{?(\w+)(?::?-)?\}?"?(?: \]\]?)?`
 const assignment = String.raw`(export )?\1="?([\w.,:/@-]+)"?`
+/** Four ways to give `X` a default: `[ -z "$X" ] && X=1`, `[ -n "$X" ] || X=1`, the first with `if`, and `: ${X:=1}`. */
 const defaultForms = [
   `${variableTest("-z")} && ${assignment}`,
   String.raw`${variableTest("-n")} \|\| ${assignment}`,

@@ -41,6 +41,7 @@ export function readDirectSettings(reader: ContainerReader, start: Direct): Star
       "settings",
       "the command has arguments that the files do not show. It is assumed that they change no setting. Write them in the command to be sure",
     )
+  // The cluster id is an argument of `kafka-storage format`.
   const format = start.before.find((command) => command.some((word) => word.includes("kafka-storage"))) ?? []
   const id = format.filter((_, index) => /^(-t|--cluster-id)$/.test(format[index - 1] ?? ""))
   const ids = id.map((word) => expandVariables("cluster.id", word, reader)).filter(({ isUnknown }) => !isUnknown)
@@ -55,6 +56,7 @@ export function readDirectSettings(reader: ContainerReader, start: Direct): Star
   // The script of an unknown image may write its variables into the file first.
   const readVariables = start.by === "broker" ? readUsualVariables : readZooKeeperSettings
   const variables = isUnknown ? readVariables(reader) : []
+  // Lines that the command has edited win over those variables, because the edits come later.
   const written = filed.filter(({ edit }) => edit)
   return {
     drafts: [...filed.filter(({ edit }) => !edit), ...variables, ...written, ...ids, ...overrides],

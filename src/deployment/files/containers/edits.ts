@@ -16,7 +16,10 @@ type Lines = readonly ContainerFileLine[]
 /** So many lines and changed characters are followed. A file that is appended to itself would fill the memory. */
 const workMost = 2_000_000
 
-/** Each command may add a call to the stack, so a script with this many commands is not followed. */
+/**
+ * Each edit of a file calls the one before it, so a script with this many commands could overflow the stack. It is not
+ * followed.
+ */
 export const commandLimit = 2000
 
 /** Longer lines are left unedited, to bound the time of a pattern match. */

@@ -17,7 +17,10 @@ export type DraftSetting = InputSetting & ContainerVariable & { readonly edit?: 
 /** Marks a line that a command wrote. It is `unsure` if that command may not run. */
 export type EditCertainty = "sure" | "unsure"
 
-/** The property that an image makes of a variable with its prefix. */
+/**
+ * The setting that an image makes of a variable with its prefix. Variables for the JVM, logging and the installation
+ * are no settings.
+ */
 export function propertyAfter(prefix: string, variable: ContainerVariable): DraftSetting | undefined {
   if (!variable.name.startsWith(prefix)) return undefined
   const rest = variable.name.slice(prefix.length)

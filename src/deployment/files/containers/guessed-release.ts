@@ -15,6 +15,8 @@ export function guessRelease({ family, title, tag }: ContainerImage): string | u
   if (family !== "unknown" || !/(^|\/)kafka$/.test(title)) return undefined
   const [, series = "", patch] = /^(?:2\.1\d-)?([\d.]+)\.(\d)$/.exec(tag) ?? []
   const profiles = listProfileNames(packageRoot)
+  // A series that is still maintained has no last patch. A release of it is known to exist if the package has a profile
+  // for it.
   const isMaintained =
     profiles.includes(`kafka-${series}`) && (patch === "0" || profiles.includes(`kafka-${series}.${patch}`))
   const exists = isMaintained || Number(patch) <= (lastPatches.get(series) ?? -1)

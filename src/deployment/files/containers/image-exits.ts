@@ -7,7 +7,10 @@ const keyFiles = ["KEYSTORE_FILENAME", "KEY_CREDENTIALS", "KEYSTORE_CREDENTIALS"
 const trustFiles = ["TRUSTSTORE_FILENAME", "TRUSTSTORE_CREDENTIALS"]
 const deprecated = ["KAFKA_ADVERTISED_PORT", "KAFKA_ADVERTISED_HOST", "KAFKA_HOST", "KAFKA_PORT"]
 
-/** The scripts go by the names of the advertised listeners, and not by their protocols. */
+/**
+ * Whether the image's script configures a key store. It looks for `SSL://` in the advertised listeners, so their names
+ * decide, and not their protocols.
+ */
 export const setsUpTls = (reader: ContainerReader): boolean =>
   reader.variable("KAFKA_ADVERTISED_LISTENERS")?.value.includes("SSL://") === true
 

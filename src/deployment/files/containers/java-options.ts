@@ -41,7 +41,10 @@ export function noteHeap(reader: ContainerReader, settings: ReadonlyMap<string, 
 export const hasLoginFile = ({ variables }: ContainerReader): boolean =>
   [...variables.values()].some(({ name, value, isUnknown }) => (isUnknown ? /OPT/.test(name) : loginOption.test(value)))
 
-/** For an image that has no such files of its own. A mounted folder may get its secrets later, so it is not searched. */
+/**
+ * Notes each key store, trust store or JAAS file that no mount provides. Call it only for an image that has no such
+ * files of its own. Any path in a mounted folder counts as present, because secrets may be put there later.
+ */
 export function noteUnmountedFiles(reader: ContainerReader, settings: ReadonlyMap<string, DraftSetting>): void {
   const stores = [...settings.values()].flatMap((one) => {
     const key = /(?:^|\.)ssl\.(?:key|trust)store\.(location|filename)$/.exec(one.name)?.[1]

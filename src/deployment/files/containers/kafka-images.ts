@@ -10,6 +10,7 @@ import { parseDrafts } from "./lines.ts"
 export const randomClusterId = "(random)"
 
 const combined = "broker,controller"
+/** The settings of a KRaft cluster with one node. */
 const alone = { "process.roles": combined, "node.id": "1", "controller.quorum.voters": "1@localhost:9093" }
 
 /**
@@ -69,7 +70,10 @@ const local = (reader: ContainerReader): readonly DraftSetting[] => [
   ...reader.from("cluster.id", "CLUSTER_ID"),
 ]
 
-/** The settings that Bitnami's image also takes without `CFG_`, as far as they matter here. That form wins. */
+/**
+ * The settings that Bitnami's image also takes without `CFG_`, as far as they matter here. The form without `CFG_`
+ * wins.
+ */
 const aliases = new Set([
   ...["broker.id", "node.id", "process.roles", "controller.quorum.voters", "zookeeper.connect"],
   ...["default.replication.factor", "offsets.topic.replication.factor", "listeners", "advertised.listeners"],
@@ -77,9 +81,10 @@ const aliases = new Set([
 ])
 
 /**
- * Bitnami's `libkafka.sh` (`kafka_initialize`, `kafka_create_alias_environment_variables`) and `kafka-env.sh`. The
- * current `setup.sh` skips `kafka_initialize` if Kafka's own file exists. That of 2.8 always runs it, so variables
- * change that file.
+ * Bitnami's `libkafka.sh` (`kafka_initialize`, `kafka_create_alias_environment_variables`) and `kafka-env.sh`. A
+ * mounted file normally replaces all variables. A file at Kafka's own path (`own`) does so only from 3.0 on: the
+ * current `setup.sh` skips `kafka_initialize` if that file exists, while that of 2.8 always runs it, so variables
+ * change the file.
  */
 function bitnami(reader: ContainerReader): readonly DraftSetting[] {
   const id = reader.from("cluster.id", "KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID")

@@ -3,7 +3,7 @@ import type { ContainerReader } from "./container-reader.ts"
 import { type ContainerVariable, propertyOf } from "./environment.ts"
 import type { ServerStart } from "./start.ts"
 
-/** Settings that clients and tools do not get. They may get `zookeeper.connect`. */
+/** Settings that only servers of Kafka get. `zookeeper.connect` is not among them, because clients and tools get it too. */
 const ofBrokers =
   /^((broker|node)\.id|process\.roles|controller\.quorum\..*|(advertised\.)?listeners|advertised\.host\.name)$/
 const ofZooKeepers = /^(ZOO(KEEPER)?_SERVER_ID|ZOO_MY_ID|ZOOKEEPER_(CLIENT_PORT|TICK_TIME)|ZOO_SERVERS)$/
@@ -22,6 +22,8 @@ export function detectServerKind(reader: ContainerReader, start: ServerStart): "
   const name = image.title.split("/").at(-1) ?? ""
   const names = `${name} ${container.name ?? ""}`.toLowerCase()
   if (ofTools.test(names)) return undefined
+  // Containers that use Confluent's image only for its tools often have placeholders such as `KAFKA_BROKER_ID:
+  // ignored`.
   const variables = [...reader.variables.values()].filter(({ value }) => value !== "ignored")
   // Counts the variables that are typical of a kind of server. An `env_file` is often shared by all services, so its
   // variables count only if the name of the image or the container fits too.

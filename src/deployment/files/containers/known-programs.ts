@@ -23,7 +23,8 @@ export function listUnknownCommands(
   return [...commands, ...[...commands.flat(), ...texts].flatMap(listSubstitutions)].filter((words, at, all) => {
     const program = words.find((word) => !/^\w+\+?=/.test(word)) ?? ""
     const name = posix.basename(program)
-    // Charts use `find` and `xargs` to set the owner of a volume.
+    // Charts use `find` and `xargs` to set the owner of a volume. These two count as harmless with `chown` or `chmod`,
+    // or if their output is piped into another command, which is checked on its own.
     const isSearch =
       /^(find|xargs)$/.test(name) && (words.some((word) => /^ch(own|mod)$/.test(word)) || all[at + 1]?.isPiped)
     if (isSearch || scripts.has(words) || functions.has(program) || isImageScript(program)) return false

@@ -6,7 +6,10 @@ import type { ContainerReader } from "./container-reader.ts"
 import { type DraftSetting, propertyOf } from "./environment.ts"
 import type { ServerStart, ShellCommand } from "./start.ts"
 
-/** Whether a new pull gets Kafka 4. An older copy may still be on the machine. */
+/**
+ * Whether pulling this image gets Kafka 4, because it has the tag `latest` or none. A machine may still have an older
+ * copy.
+ */
 const isKafka4 = ({ family, tag, title }: ContainerImage): boolean =>
   /^(latest)?$/.test(tag) && /^(apache|bitnami|confluent)$/.test(family) && !title.includes("enterprise")
 
@@ -73,7 +76,8 @@ export function findEditedNames(
   before: readonly ShellCommand[],
   followed: ReadonlySet<ShellCommand> = new Set(),
 ): ReadonlySet<string> {
-  // An `echo` may also write through the block or the pipe that it is in.
+  // An `echo` without a redirection of its own may still write a file, through the block or the pipe that it is in. The
+  // command `}` stands for the end of a block whose output is redirected or piped.
   const hasBlock = before.some((words) => /^(\}|>>?|tee)$/.test(words[0] ?? "") && words.length > 1)
   const isFed = ({ hereDocument }: ShellCommand): boolean => /^\s*\w+\.[\w.]+=/m.test(hereDocument?.text ?? "")
   const isEdit = (words: ShellCommand): boolean =>

@@ -11,11 +11,14 @@ import { expandVariables, isImageScript, type ShellCommand } from "./start.ts"
 const configFile = /(server|kafka|broker|controller|zookeeper)\.properties|zoo\.cfg/
 /** A configuration folder, or a pattern for files in it. */
 const configFolder = /(\bconf(ig)?|\/kraft|\/etc\/kafka)(\/\.?|\/[^/]*\*[^/]*)?$|\*\.(properties|cfg)$/
-/** A setting's name in full. `findEditedNames` tells whether its edit matters. */
+/**
+ * Matches a command that spells out the name of a setting. Such an edit is not opaque, because `findEditedNames`
+ * reports that setting.
+ */
 const literalName = /[a-z]\\?\.[a-z\d]|[a-z]=|listeners/
 /** The computed name of a variable, or an option that hides a variable or makes it a reference. */
 const indirectName = /^\w*[$`]|^-\w*n|^\+/
-/** Without these, a `zoo.cfg` is reported as broken. */
+/** Settings without which a `zoo.cfg` is reported as broken. An edit of them counts as opaque although it names them. */
 const neededByZooKeeper = /\b(initLimit|syncLimit|clientPort)\b|\bserver\.[$`%]/
 
 /** Whether an argument may name a file: by its name, as a path or a URL does, or by its folder. */

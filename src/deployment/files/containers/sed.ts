@@ -8,8 +8,8 @@ export interface SedReplacement {
 }
 
 /**
- * A plain text, in which a dot is any character. Before it may stand `^`, `.*` or an optional `#`, and after it `.*` or
- * digits.
+ * The patterns that are understood: a plain text, in which a dot is any character. Before it may stand `^`, `.*` or an
+ * optional `#`, and after it `.*` or digits.
  */
 const simple =
   /^(\^?\.\*|\^)?(#\*|#\\\?)?((?:[\w=:@,/#%<> -]|\\[./$]|\.(?!\*)|\$\{\w+\}|\$(?=\w)|\{\{|\}\}){1,200})(\.\*|\[0-9\](?:\*|\\\+))?(\$?)$/

@@ -41,6 +41,7 @@ export function readTopicSetup(container: Container): TopicSetup {
   return { topics: read.filter((topic) => topic !== undefined), notes: reader.notes }
 }
 
+/** False for a command that only prints its words. */
 const isRunning = ([program = ""]: ShellCommand): boolean => !/^(echo|printf)$/.test(program)
 
 const isCreation = (words: ShellCommand): boolean =>
@@ -52,7 +53,10 @@ const unquoteCreations = (words: ShellCommand): readonly ShellCommand[] => {
   return quoted.length === 0 ? [words] : quoted.flatMap((word) => parseCommands(word.replace(/^\w+\+?=|^\(|\)$/g, "")))
 }
 
-/** The reader has only the last value of each variable. */
+/**
+ * Makes a variable unknown if the script gives it several values, or changes the container's value after the first
+ * topic is created. The reader keeps only the last value, which would be wrong for the earlier commands.
+ */
 function forgetReassigned(commands: readonly ShellCommand[], { variables, container }: ContainerReader): void {
   const assigned = new Set<string>()
   const first = commands.findIndex(isCreation)
@@ -87,6 +91,8 @@ function readCreation(command: ShellCommand, unnamed: string, container: Contain
   const setting = (name: string, value: string | number | undefined): InputSetting | undefined =>
     value === undefined ? undefined : { name, value: `${value}`, ...locationOf(container) }
   const configured = (name: string) => setting(name, configs.findLast(([key]) => key === name)?.[1])
+  // The words that must be literal: the replicas, the values of the two settings that matter, and the names of all
+  // others.
   const deciding = [
     `${replicas}`,
     ...(assignment ?? []),

@@ -28,6 +28,7 @@ export type ServerStart =
   /** It runs a program that cannot be read. */
   | { readonly by: "program"; readonly before: readonly ShellCommand[]; readonly program: string }
 
+/** The start scripts of the known images. */
 const ofImages =
   /^\/etc\/(confluent|kafka)\/docker\/(run|launch)$|^(\/opt\/bitnami\/scripts\/\w+)?\/run\.sh$|(^|\/)start-(kafka|zk)\.sh$/
 const ofKafka = /(^|\/)kafka-server-start(\.sh)?$|^kafka\.Kafka$/
@@ -38,7 +39,10 @@ const mentioning = /^(sed|echo|printf|chmod|chown|cat|cp|mv|ln|ls|grep|test|\[\[
 /** Programs that only prepare or use a cluster, or keep a container open, by their names. */
 const helping =
   /topic|acl|client|connect|console|consum|produc|mirror|config|storage|perf|shell|cli|test|wait|health|^(sleep|tail|true|cub|k(afka)?cat)$/i
-/** Launchers that run a program with its variables and files unchanged, as file names that each end with a space. */
+/**
+ * Launchers that run a program with its variables and files unchanged. The pattern is matched against the file names of
+ * the words before that program, each followed by a space.
+ */
 const passingOn =
   /^((tini|dumb-init|(ba|a|da|z)?sh)( -\S+)* |(gosu|su-exec|timeout) \S+ |(env|__cacert_entrypoint\.sh) |wait\S*( (?!-- )\S+)* -- )*((java|kafka-run-class(\.sh)?) .*)?$/s
 /** Scripts that run scripts go no deeper. */
@@ -57,6 +61,8 @@ export function findStart(reader: ContainerReader): ServerStart | undefined {
   const unread: ShellCommand[] = []
   const commands = inlineScripts(line, reader, { unread, seen: new Set(), written: new Map() }, 0)
   const running = commands.map((words) => (mentioning.test(posix.basename(words[0] ?? "")) ? [] : words))
+  // Finds the first command with a word that passes `isStart`. It also records that command in the reader, and applies
+  // the variables that are set up to there.
   const find = (isStart: (word: string, index: number, words: ShellCommand) => boolean) => {
     const at = running.findIndex((words) => words.some(isStart))
     const words = running[at]
@@ -200,6 +206,7 @@ function assign(commands: readonly ShellCommand[], reader: ContainerReader): voi
     const assignments = listAssignments(words)
     const isForOneCommand = first.includes("=") && assignments.length < words.length && next !== undefined
     for (const { name, text } of assignments) {
+      // This assignment runs only while the variable is empty, and it has a value.
       if (isUnsure && name === words.ifEmpty && reader.variable(name)) continue
       if (isUnsure || used.has(name) || isForOneCommand) forget(name, reader)
       else reader.variables.set(name, expandVariables(name, text, reader))

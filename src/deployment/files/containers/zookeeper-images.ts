@@ -36,7 +36,7 @@ const readTimeouts = (reader: ContainerReader, prefix: string): readonly DraftSe
   ...reader.from("maxClientCnxns", `${prefix}_MAX_CLIENT_CNXNS`),
 ]
 
-/** Links and Services set variables of the same names to a URL. */
+/** Docker's links and Kubernetes' Services set variables such as `ZOO_PORT` too, but to a URL. */
 const isPort = ({ value }: DraftSetting): boolean => /^\d+$/.test(value)
 
 /**
@@ -121,10 +121,16 @@ function debezium(reader: ContainerReader): readonly DraftSetting[] {
 const plain = (reader: ContainerReader): readonly DraftSetting[] =>
   reader.file(...reader.container.mounted.filter((path) => /\/(zoo\.cfg|zookeeper\.properties)$/.test(path))) ?? []
 
-/** A semicolon before a client port is part of a server's line. */
+/**
+ * Splits a list of servers in the syntax of any image. A semicolon separates too, unless a client port follows it, as
+ * in `host:2888:3888;2181`.
+ */
 const anySeparator = /[\s,]+|;(?!(?:0\.0\.0\.0:)?\d+(?:[\s,;]|$))/
 
-/** The form of the variables shows which image this one is made from. */
+/**
+ * Reads an unknown image like the known one whose variables it has, without that image's defaults. Its list of servers
+ * is split again with any separator.
+ */
 function unknown(reader: ContainerReader): readonly DraftSetting[] {
   const servers = reader.variable("ZOO_SERVERS")?.value
   let like = confluent

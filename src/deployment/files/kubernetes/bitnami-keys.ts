@@ -71,6 +71,7 @@ function fits(root: YamlPart, isNested: boolean): boolean {
     "kraft.enabled extraConfig extraConfigYaml overrideConfiguration controller.extraConfig controller.overrideConfiguration",
   )
   if (ownKeys.some(has) || counts === 2 || (counts === 1 && (isNested || hints.some(has)))) return true
+  // Three weak signs are enough, if one of them points to Kafka and one to Bitnami.
   const ofKafka = [...oldTuning, "metrics.kafka"].filter(has).length + Number(isNested)
   const ofStyle = styleKeys.filter(has).length
   if (ofKafka > 0 && ofStyle > 0 && ofKafka + ofStyle + Number(has("replicaCount")) >= 3) return true

@@ -67,9 +67,11 @@ function parseRelease(chart: YamlPart, isDependency: boolean): ChartRelease | un
     /^([~^=]?) ?v?(\d+)(?:\.(?:(\d+)|[x*]))?(?:\.(?:(\d+)|[x*]))?$/.exec(version?.text ?? "") ?? []
   if (version === undefined || major === undefined) return undefined
   const last = [major, sign === "^" ? undefined : minor, sign === "^" || sign === "~" ? undefined : patch]
+  // 999 stands for the last minor or patch release of a range.
   const release = last.map((part) => part ?? "999").join(".")
   const kafka = series.findLast(([first]) => compareVersions(first, release) <= 0)?.[1]
-  // A copy of the chart may count its own releases. Then its Kafka does not fit the number.
+  // A fork of the chart may have its own version numbers. It is recognised by an `appVersion` that is not the Kafka of
+  // Bitnami's release with that number.
   if (!isDependency && (kafka === undefined || !chart.at("appVersion")?.text?.startsWith(kafka))) return undefined
   return { ...locationOf(version), major: Number(major), kafka }
 }

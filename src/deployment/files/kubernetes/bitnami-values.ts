@@ -1,3 +1,7 @@
+// Reads the Helm values of Bitnami's Kafka chart. Numbers such as 24 and 32 are major versions of the chart, whose keys
+// have changed several times. Without a `Chart.yaml` (`release`), the keys that are present show which version is
+// meant.
+
 import { propertyAfter } from "../containers/environment.ts"
 import { newInputError } from "../input-error.ts"
 import {
@@ -152,9 +156,11 @@ function readOldChart(values: HelmValues): readonly ConfiguredProcess[] {
   const hasExternal = values.at("externalZookeeper.servers") !== undefined
   const stated = values.isOn("kraft.enabled") ?? (hasExternal ? false : undefined)
   const isOwn = values.isOn("zookeeper.enabled")
+  // Whether the values suggest chart 22 or 23, in which KRaft is the default.
   const isLate = values.at("minId") !== undefined || /^(3\.[5-9]|[4-9]\.)/.test(values.version?.value ?? "")
   const major = values.release?.major
   const isKraft = stated ?? ((major ?? 22) >= 22 && (isOwn === undefined ? major !== undefined || isLate : !isOwn))
+  // The end of "before …" in the note below: the first chart version that these values do not fit.
   const assumed = stated === undefined && isOwn === undefined && !isKraft ? "22, with ZooKeeper" : "24"
   const ignored = newKeys.filter((key) => values.at(key))
   if (major !== undefined)
@@ -206,6 +212,7 @@ function readCurrentChart(values: HelmValues): readonly ConfiguredProcess[] {
     values.at(...ignored),
     `${explainChartVersion(values, "from 24 on")}, which ignores ${ignored.join(", ")}`,
   )
+  // Reads one of the two StatefulSets. `count` and `firstId` are the defaults of the chart.
   const group = (role: "controller" | "broker", roles: string, count: number, firstId: number) => {
     const both = (key: string) => [values.at(key), values.at(`${role}.${key}`)]
     const extra = [...both("extraConfig"), ...both("extraConfigYaml")]
@@ -254,7 +261,10 @@ function readCurrentChart(values: HelmValues): readonly ConfiguredProcess[] {
   return [...controllers, ...group("broker", "broker", 0, 100), ...servers]
 }
 
-/** The topics that the chart's job creates. It passes its own default for the copies, and not that of the brokers. */
+/**
+ * The topics that the chart's provisioning job creates. The job passes its own default replication factor, so that of
+ * the brokers does not apply.
+ */
 function readTopics(values: HelmValues): readonly ConfiguredTopic[] {
   if (!values.isOn("provisioning.enabled")) return []
   return (values.at("provisioning.topics")?.items ?? []).map((entry) => {

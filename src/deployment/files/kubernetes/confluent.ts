@@ -75,6 +75,7 @@ const offsetOf = (resource: KubernetesResource) =>
 
 function idsOf(resource: KubernetesResource): readonly number[] {
   const offset = offsetOf(resource) ?? resource.root.at("status", "brokerIdOffset")
+  // Without an offset, the operator numbers controllers from 9990, and other servers from 0.
   const first = parseId(offset, "the id offset", resource.type === controllerType ? 9990 : 0)
   return numbersFrom(first, parseNumber(resource.root.at("spec", "replicas"), "replicas", resource))
 }

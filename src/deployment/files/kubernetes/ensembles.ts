@@ -41,8 +41,8 @@ export function withEnsembles(inventory: ResourceInventory): readonly Configured
       .map((one) => one.trim().split(":")[0]?.split(".") ?? [])
     const reached = ensembles.filter(({ process: { hosts, cluster, isAlone }, namespace: own }) => {
       if (isAlone || (cluster !== undefined && cluster === process.cluster)) return true
-      // After a Service, or a pod and its Service, comes the namespace. Without it, the name is looked up in that of
-      // the broker.
+      // An address is `SERVICE.NAMESPACE…` or `POD.SERVICE.NAMESPACE…`, and `last` is the index of the Service among
+      // its labels. An address without a namespace is looked up in that of the broker.
       return addresses.some((labels) => {
         const last = hosts?.includes(labels[1] ?? "") && labels[1] !== own ? 1 : 0
         const wanted = labels[last + 1] ?? namespace

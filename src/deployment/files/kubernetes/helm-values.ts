@@ -43,6 +43,7 @@ export class HelmValues {
     if (at !== undefined) this.notes.push({ ...locationOf(at), says, gap })
   }
 
+  /** The Kafka version: that in `image.tag`, or else the one that the pinned chart installs. */
   get version(): InputSetting | undefined {
     const [tag] = settingAt(this.at("image.tag"), "image.tag")
     const { release } = this

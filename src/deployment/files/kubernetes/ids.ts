@@ -24,7 +24,8 @@ function findId(server: WorkloadServer, podName: string, inventory: ResourceInve
   const pod = new Pod(server.resource, server.spec, podName, inventory)
   const mayChangeId = (init: YamlPart): boolean =>
     reachesServer(server, init) && runsUnknownProgram(pod.container(init))
-  // Kafka's id is in its configuration file, for which `Pod` has a note.
+  // An unknown program in an init container may write ZooKeeper's `myid`. For Kafka this needs no check here: its id is
+  // in its configuration file, and `Pod` notes a program that may change that file.
   if (server.contained.kind === "zookeeper" && pod.initContainers.some(mayChangeId)) return undefined
   const written = [...pod.initContainers, server.container].flatMap((writer) =>
     listWrittenIds(pod.scriptOf(writer)).filter(({ path }) => reachesServer(server, writer, path)),
@@ -42,8 +43,9 @@ function findId(server: WorkloadServer, podName: string, inventory: ResourceInve
 }
 
 /**
- * Whether a container writes into the folder from which the server takes its id. Scripts often write a draft there, and
- * then rename it. If the script does not show its path, the container must at least have access to that folder.
+ * Whether a container writes into the folder from which the server takes its id. Only the folders are compared, because
+ * scripts often write a temporary file and rename it. If the script does not show its path, the container must at least
+ * have access to that folder.
  */
 function reachesServer({ pod, container, contained }: WorkloadServer, writer: YamlPart, path?: string): boolean {
   const locate = (part: YamlPart, file: string) => {
@@ -71,7 +73,10 @@ function findComputedId({ variables }: Container, podName: string): string | und
     .find((id) => id !== undefined)
 }
 
-/** Charts set the variable under a condition, which only chooses between its names. */
+/**
+ * The id that a script assigns to a variable such as `KAFKA_NODE_ID`. Conditions are ignored, because charts use them
+ * only to choose between the names of that variable.
+ */
 function findAssignedId({ variables }: Container, script: string): number | undefined {
   const unexported = listUnexported(splitCommands(script), variables)
   const assigned = [

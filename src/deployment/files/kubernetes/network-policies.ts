@@ -7,7 +7,10 @@ import { podLabelsOf } from "./network.ts"
 import { listListeners, resolvePort, valueIn } from "./pod-start.ts"
 import type { WorkloadServer } from "./server.ts"
 
-/** Only a network plugin enforces a policy, so this is a doubt. A rule with expressions or addresses is taken to match. */
+/**
+ * A policy applies only if the cluster's network plugin enforces it, so the result is a doubt and no certain mistake. A
+ * selector with expressions, or a rule with IP addresses, is assumed to match.
+ */
 export function noteNetworkPolicies(server: WorkloadServer, inventory: ResourceInventory): readonly InputNote[] {
   const { resource, pods } = server
   const labels = podLabelsOf(resource)

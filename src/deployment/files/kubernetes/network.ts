@@ -23,6 +23,7 @@ export function addressesOf(
   // A Service that the files lack usually has the name of its workload.
   const presumed = services.length === 0 && inventory.of("Service", domain ?? name).length === 0 ? [name, domain] : []
   const known = [...services, ...presumed]
+  // The Services that are not headless. They have an address of their own, to which a pod cannot bind.
   const proxies = selecting
     .filter((one) => one.root.at("spec", "clusterIP")?.text !== "None")
     .map((one) => one.name)

@@ -59,6 +59,8 @@ export function withOrdinal(script: string, pod: string, variables: readonly Con
       const value = isUnset ? "" : (derived.get(name) ?? constants.get(name))
       return value === undefined ? all : value || standard
     })
+  // Scripts also match the name against a pattern that ends in `([0-9]+)$`, and read the ordinal from `BASH_REMATCH`.
+  // It is group 2 if the pattern is `(.*)-([0-9]+)$`.
   const isMatched = /\(\[0-9\]\+\)\$/.test(script)
   const lastGroup = /\(\.[*+]\)-\(\[0-9\]\+\)\$/.test(script) ? 2 : 1
   const namesPod = (text: string): boolean =>
@@ -133,8 +135,8 @@ function withoutPrefix(name: string, prefix: string, isLongest: boolean): string
 }
 
 /**
- * Charts read an id back from the disk where there is one, and replace a server's own address in a list. Neither
- * changes the cluster.
+ * Removes two idioms of charts that cannot be evaluated, and that do not change the cluster: reading an id back from
+ * the disk if it has one, and replacing a server's own address in the list of servers.
  */
 const withoutDetours = (script: string): string =>
   script

@@ -44,7 +44,10 @@ export function parseBoolean(part: YamlPart | undefined): boolean | undefined {
   return /^(false|no|off|n)$/i.test(part?.text ?? "") ? false : undefined
 }
 
-/** The setting that a value gives. A list or a mapping in its place is most often an unquoted `{{ … }}`. */
+/**
+ * The setting that a value gives. A list or a mapping in its place is most often an unquoted `{{ … }}`, so it gets the
+ * value `{{`, which `resolveSettings` treats as a placeholder.
+ */
 export function settingAt(part: YamlPart | undefined, name: string, written = name): readonly InputSetting[] {
   if (part === undefined || part.isNull) return []
   const value = name.endsWith(".enable") ? String(parseBoolean(part) ?? part.text ?? "{{") : (part.text ?? "{{")

@@ -35,7 +35,11 @@ export const notePodStart = (server: WorkloadServer, inventory: ResourceInventor
   ...noteSelector(server),
 ]
 
-/** A broker is ready only with a quorum. But a StatefulSet waits for each pod, and DNS has only the pods that are ready. */
+/**
+ * Finds a deadlock of combined nodes whose probe asks the broker, which responds only once there is a quorum. By
+ * default a StatefulSet starts the next pod only when the previous one is ready, and DNS has only ready pods, so the
+ * quorum never forms.
+ */
 function noteWaitForQuorum(
   server: WorkloadServer,
   probe: YamlPart | undefined,
@@ -65,7 +69,10 @@ function noteWaitForQuorum(
   return missing.length === 0 ? [] : doubtAt(probe, says)
 }
 
-/** Kubernetes restarts a container whose probe fails. Another port may be that of JMX, an agent or a sidecar. */
+/**
+ * Finds a probe that always fails, so that Kubernetes keeps restarting the container. A port that is no listener counts
+ * only if no variable names it and the pod has one container, because it may be that of JMX, an agent or a sidecar.
+ */
 function noteHopelessProbe(server: WorkloadServer, probe: YamlPart | undefined): readonly InputNote[] {
   const ports = listListeners(server, "listeners").map((one) => one[2])
   const [http, tcp] = ["httpGet", "tcpSocket"].map((key) => resolvePort(server, probe?.at(key, "port")?.text))
@@ -79,7 +86,10 @@ function noteHopelessProbe(server: WorkloadServer, probe: YamlPart | undefined):
     : []
 }
 
-/** Kubernetes gives each container the variable NAME_PORT for each Service that has an address. */
+/**
+ * Kubernetes gives each container the variable NAME_PORT for each Service that has an address. A Service called `kafka`
+ * thus sets `KAFKA_PORT`, with which Confluent's image exits.
+ */
 function noteServiceLink(
   { resource, spec, container, pod }: WorkloadServer,
   inventory: ResourceInventory,
@@ -105,7 +115,10 @@ function noteServiceLink(
   )
 }
 
-/** The host name of a pod has the Service that its StatefulSet names. */
+/**
+ * A pod's DNS name is `POD.SERVICE`, with the `serviceName` of its StatefulSet. This finds an advertised name with
+ * another Service.
+ */
 function noteUnknownDomain(server: WorkloadServer, inventory: ResourceInventory): readonly InputNote[] {
   const { resource, pods } = server
   const domain = resource.root.at("spec", "serviceName")

@@ -33,6 +33,8 @@ export class Pod {
   container(part: YamlPart): Container {
     const variables = this.#variables(part)
     const image = part.at("image")
+    // Writes this pod's ordinal into a script wherever the script derives it from the host name, so that ids become
+    // literal numbers.
     const resolved = (text: string): string => withOrdinal(text, this.#name, [...variables.values()])
     // Kubernetes leaves an unknown `$(NAME)` as it is, and a shell then runs it as a command.
     const words = (key: string) => textsIn(part.at(key)).map((word) => resolved(expandVariables(word, variables).value))

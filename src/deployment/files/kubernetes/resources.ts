@@ -53,9 +53,11 @@ export function readKubernetesResources(
   refuseWithoutOperator(inventory)
   const created = [...readWorkloads(inventory), ...readSetups(inventory)]
   readLoneFiles(inventory)
+  // Each ZooKeeper server joins the clusters that connect to it.
   const processes = withEnsembles(inventory)
   for (const resource of inventory.all) if (!inventory.taken.has(resource)) leaveOut(resource)
   const used = new Set([...inventory.taken, ...topics.map(({ topic }) => topic)].map(({ file }) => file))
+  // Each `KafkaTopic` gets the name of its cluster.
   const all = [...withClusters(topics, inventory), ...created]
   const notes: readonly InputNote[] = deduplicateNotes(inventory.notes)
   return { processes, topics: all, notes, unused, used: [...used] }

@@ -28,7 +28,7 @@ export function refuseInvalidListeners(listeners: YamlPart | undefined): void {
     }
 }
 
-/** The operator refuses these too, or waits for them for ever. */
+/** Notes further settings that the operator refuses, or with which it waits for the pods forever. */
 export function noteInvalidParts(kafka: YamlPart | undefined): readonly InputNote[] {
   const doubt = (part: YamlPart, says: string): InputNote => ({ ...locationOf(part), gap: "start", says })
   const [version, metadata] = [kafka?.at("version")?.text, kafka?.at("metadataVersion")]

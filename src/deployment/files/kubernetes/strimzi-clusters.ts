@@ -105,7 +105,8 @@ function versionOf(root: YamlPart): InputSetting | undefined {
   ].map((all) => all.find(({ value }) => /^\d+\.\d/.test(value)))
   const isBehind = running !== undefined && (wanted === undefined || compareVersions(running.value, wanted.value) < 0)
   const version = isBehind ? running : wanted
-  // Eligible leader replicas need the metadata version 4.1, or 4.0 and a feature that Strimzi does not turn on.
+  // Eligible leader replicas need the metadata version 4.1, or 4.0 and a feature that Strimzi does not turn on. So a
+  // newer Kafka with an older metadata version gets the rules of 4.0, through `behavesAs`.
   const metadata = [kafka?.at("metadataVersion"), root.at("status", "kafkaMetadataVersion")].find(
     (part) => part?.text !== undefined && compareVersions(part.text.replace(/-IV\d+$/, ""), "4.1") < 0,
   )
@@ -195,6 +196,7 @@ function addGroup(
     // Strimzi lists the voters in `controller.quorum.voters` (`KafkaBrokerConfigurationBuilder.withKRaft`).
     ...(!isZooKeeper && { hasStaticQuorum: true, logDirectories: spec?.at("storage", "volumes")?.items.length || 1 }),
   }
+  // A Kafka pod is named after its node id. ZooKeeper's pods count from 0, while their ids count from 1.
   const pods = group.ids.map((id) => `${prefix}-${isZooKeeper ? id - 1 : id}`)
   const awareness = rack && { ...locationOf(rack), ...(label !== undefined && { labels: [label] }) }
   inventory.run(

@@ -103,6 +103,7 @@ export function withClusters(
     )
     const found = watching ?? resolveReference(candidates, reference)
     if (found !== undefined || name === undefined) return found && inventory.clusters.get(found)
+    // The namespace becomes part of the name if another cluster has the same name.
     const isShared = candidates.length > 0 || (namespaces.get(name)?.length ?? 0) > 1
     return isShared && namespace !== undefined ? `${namespace}/${name}` : name
   }

@@ -91,6 +91,8 @@ export class PodVolumes {
     if (own !== undefined || this.#volumes.get(mount.name)?.at("emptyDir") === undefined) return own
     const name = posix.basename(inner)
     const files = this.#sharing(mount.name).flatMap((one) => [...this.#filesIn(one.name)])
+    // The source may have a suffix more or less, as in `server.properties.template`. Such a file counts if it is the
+    // only one.
     const isLike = (key: string): boolean =>
       /\.(properties|cfg)/.test(name) && (name.startsWith(`${key}.`) || key.startsWith(`${name}.`))
     const [like, other] = files.filter(([key]) => isLike(key))

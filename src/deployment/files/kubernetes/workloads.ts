@@ -48,7 +48,9 @@ export function readWorkloads(inventory: ResourceInventory): readonly Configured
     const spec = podSpecOf(resource)
     return spec?.at("containers")?.items.flatMap((part) => readServers(resource, spec, part, inventory)) ?? []
   })
-  // Names of hosts do not tell apart copies of the same manifests in several namespaces.
+  // Host names usually show which servers form a cluster. They cannot tell apart copies of the same manifests in
+  // several namespaces, so the namespace then names the cluster. A workload with both Kafka and ZooKeeper is a cluster
+  // of its own.
   const isRepeated = servers.some(({ resource }) => inventory.of(resource.type, resource.name).length > 1)
   return servers.flatMap((server) => {
     const { resource, contained } = server
@@ -206,7 +208,10 @@ function addServer(
   for (const { type, name } of pod.volumes.opened) inventory.take(type, name, resource)
 }
 
-/** The ids are checked where they are inferred. An init container may write any file that the server reads. */
+/**
+ * What is known of a server's settings at startup. The ids count as unknown, because `addServer` checks them. With an
+ * init container, so do the `connectionSettings`, because it may write any file that the server reads.
+ */
 function describeStartup(
   { pod, contained: { startup }, perPodSettings = [] }: WorkloadServer,
   edited: readonly InputNote[],
@@ -235,6 +240,7 @@ function describeStorage({ resource, pod, container, contained }: WorkloadServer
       name: posix.join(resource.namespace ?? "", `${claim.text}`, pathInVolume(mount, folder)),
     }
   })
+  // The metadata folder is the last of `dataFolders`. It has its own disk if no other folder is on its volume.
   const disks = mounts.map((mount) => mount?.name)
   return { storage, ...(contained.metadataFolder && { hasMetadataDisk: !disks.slice(0, -1).includes(disks.at(-1)) }) }
 }
@@ -256,6 +262,7 @@ function ephemeralOf(server: WorkloadServer, inventory: ResourceInventory): Inpu
     container
   if (!volumes.mountsOf(container).some((mount) => volumes.isLasting(mount))) return at
   if (lost === undefined) return findHiddenMount(server, parseImage(image?.text ?? ""), inventory)
+  // Whether a script or a variable may move the data to another folder than the one that was read.
   const isHidden = /log[._]dirs?\b|data_?dir/i.test(
     [pod.scriptOf(container), ...variables.map(({ name }) => name)].join(" "),
   )

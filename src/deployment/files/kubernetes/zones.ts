@@ -41,9 +41,10 @@ export function findPinnedZone(
 }
 
 /**
- * The labels of an operator's racks that tell some pods apart. A label that no pod is pinned to is left out, if all are
- * pinned to another one that is finer than a region. A zone lies in one region, so leaving out the region changes
- * nothing.
+ * An operator builds a broker's rack from a list of node labels. This returns the labels to use. If the input has no
+ * Nodes, only those to which the pods are pinned have known values. The others are then left out, provided that all
+ * pods are pinned to a label that is finer than a region. Leaving out a region needs no note, because a zone lies in
+ * one region.
  */
 export function selectRackLabels(
   list: YamlPart | undefined,
@@ -53,6 +54,7 @@ export function selectRackLabels(
   const labels = textsIn(list)
   const isRegion = (label: string): boolean => label.endsWith("/region")
   const pinned = labels.filter((label) => pods.some((pod) => findPinnedZone(pod, [label])))
+  // Whether each label that pins some pod pins all of them.
   const isWhole = pinned.every((label) => pods.every((pod) => findPinnedZone(pod, [label])))
   if (list === undefined || !isWhole || pinned.every(isRegion) || inventory.of("Node").length > 0) return labels
   const open = labels.filter((label) => !pinned.includes(label) && !isRegion(label))

@@ -16,6 +16,8 @@ export const isZooKeeperValues = (root: YamlPart): boolean =>
 export function readZooKeeperValues(roots: readonly YamlPart[]): ClusterInput {
   const values = new HelmValues(roots.reduce(mergeValues))
   noteReplacedServers(values, "")
+  // The chart has the same keys as Kafka's, so `readPods` reads it. That returns brokers of the cluster `kafka`, which
+  // is corrected below.
   const [found] = readPods(values, "", { count: 1, firstId: 1 }, parseSettings(values.at("configuration", "config")))
   if (found === undefined) throw newInputError(values.root, "expected a replicaCount above 0, found 0")
   const { cluster: _, ...servers } = found

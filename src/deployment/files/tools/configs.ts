@@ -135,9 +135,11 @@ export class ConfigsReader {
   }
 }
 
+/** Whether the next line is the wrapped rest of a setting. */
 function continuesEntry(next: string, previous: string): boolean {
   if (previous.endsWith("}") || /^[A-Z][a-z]\w+:? /.test(next)) return false
-  // A wrap inside the synonyms may look like a new setting, but only after a full line.
+  // A line that was wrapped inside the synonyms may look like a new setting. It counts as a continuation if the line
+  // before it is long enough to have been wrapped, and it has no `sensitive=`.
   return !entryStart.test(next) || (previous.length >= 40 && !next.includes(" sensitive="))
 }
 

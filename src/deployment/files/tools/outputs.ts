@@ -11,6 +11,7 @@ import { ReplicaListReader } from "./replica-list.ts"
 import { readTopicList } from "./topic-list.ts"
 import { TerminalTranscript, toPlainText } from "./transcript.ts"
 
+/** Fragments that only the output of one of the supported tools has. */
 const signs = new RegExp(
   [
     /[Tt]opic:[ \t]*[\w.-]{1,249}?[ \t]*(?:TopicId|PartitionCount|[Pp]artition):/,
@@ -84,6 +85,7 @@ export class ToolOutputs {
   }
 }
 
+/** A command, or a heading of kcat, that lists only some of the topics or partitions. */
 const selecting =
   /^(?=.*\bkafka-topics\b)(?=.*--describe).*(?:--topic\b|--topics-with|-partitions\b|--exclude-internal|\| *(?:head|tail|e?grep)\b)|^Metadata for (?!all topics)\S+ \(from/
 const omission =
@@ -107,6 +109,7 @@ function checkOther(lines: TerminalTranscript, collector: ClusterCollector): voi
   const { current, place } = lines
   if (strayData.test(current) || /partition \d+, leader|"originating_broker"/.test(current))
     throw lines.unreadable("a whole line of kafka-topics --describe or kcat -L")
+  // The second test finds a line that was cut within its first word.
   if (current.startsWith("Topic:") || "Topic".startsWith(current))
     collector.note(place, "a topic's line is truncated. Pass the whole output")
   const hasSetting = current.split(",").some((part) => isRelevant(/^([\w.]+) ?=/.exec(part)?.[1] ?? ""))

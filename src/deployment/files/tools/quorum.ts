@@ -112,6 +112,7 @@ export class QuorumReader {
     this.end()
     const lag = this.#status.get("MaxFollowerLag")
     const lagTime = this.#status.get("MaxFollowerLagTimeMs") ?? -1
+    // A negative or missing lag time is unknown, and the lag in records decides then.
     const allKeepUp = lagTime < 0 ? lag === 0 : lagTime <= fetchTimeout
     if (!allKeepUp && lag !== undefined) this.#collector.laggingVoter = place
     const isUp = (id: number): boolean => allKeepUp || id === this.#status.get("LeaderId")

@@ -79,6 +79,7 @@ export class ReplicaListReader {
         const ids = (test: (one: Replica) => boolean): number[] => [
           ...new Set(all.filter(test).map((one) => one.broker)),
         ]
+        // Confluent's observers do not count as replicas, unless they are in the ISR or lead.
         const replicaIds = ids((one) => one.inisr || one.leader || one.observer !== true)
         const [leader = null] = ids((one) => one.leader)
         if (replicaIds.length > 0)

@@ -9,7 +9,7 @@ import type { InputLocation } from "../setting.ts"
  * The marks of a quotation, the service that `docker compose` puts first, and the time of `kubectl logs --timestamps`.
  */
 const margin = /^(?:>[> ]{0,20})?(?:[\w.-]{1,80} +\|(?:\s|$))?(?:\d{4}-\d\d-\d\dT[\d:.]+Z\s)?/
-/** If the whole of a wrapped line cannot be read, at most so many of its parts are tried. */
+/** If a wrapped line cannot be read with all its parts, it is tried again with this many, and then with fewer. */
 const partsTried = 6
 const partsMost = 100
 

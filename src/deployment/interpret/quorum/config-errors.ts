@@ -106,7 +106,10 @@ function linksTo(id: number, members: readonly QuorumMember[], interpretation: I
   }))
 }
 
-/** Why a voter has no process. The file of a single server stands for the others too, with its mistakes. */
+/**
+ * Why no process of the input is this voter. If the input has the files of single servers, they are assumed to stand
+ * for the other servers too, so the voter has their error or none. A missing container is an error itself.
+ */
 function explainAbsence(id: number, members: readonly QuorumMember[]): QuorumConfigError | undefined {
   const views = viewsOf(id, members)
   const [from, entry] = views.find(([, { host }]) => host !== "localhost") ?? views[0] ?? []

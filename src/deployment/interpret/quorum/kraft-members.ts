@@ -49,6 +49,8 @@ export function checkKraftMembers(processes: readonly ConfiguredProcess[]): read
         ? newSuspectedError(place, `${name} listens for the quorum at ${listener}, which other containers cannot reach`)
         : undefined
     }
+    // The port at which it listens for the quorum. It stays unknown, and is not compared, unless the list has a port
+    // for every voter.
     const ports = entries.every((entry) => entry.ports[0]) ? splitItems(parseAddress(listener).port) : []
     const ids = idsOf(process)
     return (ids.length === 0 ? [undefined] : ids)
@@ -68,8 +70,8 @@ function controllerListenerOf(process: ConfiguredProcess): string {
 }
 
 /**
- * A dynamic quorum has no list of voters, but a container must find a controller. A name with dots may be in an outside
- * DNS.
+ * A dynamic quorum has no list of voters, so this only checks that a container can find some bootstrap server. A name
+ * with dots is accepted, because an outside DNS may have it.
  */
 function checkBootstrapServers(
   process: ConfiguredProcess,

@@ -65,7 +65,10 @@ function describeSplit(servers: readonly ConfiguredProcess[]): string {
   return `${cause}, which is a split brain. Give all servers the same list. If they do form one ensemble, add --zookeeper N`
 }
 
-/** Says that no address leads to the ensemble. The file of a server has no host name, so the only one needs no note. */
+/**
+ * Notes that the ensemble was guessed, because no address leads to it. If there is only one candidate, no note is
+ * needed where an address could not match: a server's own file has no host name, or the brokers show no address.
+ */
 function noteChoice(
   chosen: ConfiguredProcess,
   candidates: number,

@@ -92,6 +92,8 @@ function checkServerList(process: ConfiguredProcess): QuorumConfigError | undefi
   if (tooNew) return newCertainError(tooNew, `${name} does not start: a client port after ";" needs ZooKeeper 3.5`)
   const sockets = lines.map(entryOf).flatMap(({ host, ports }) => ports.map((port) => `${host}:${port}`))
   const shared = sockets.find((one, index) => sockets.indexOf(one) < index)
+  // If all servers have the same host and the same two ports, the error is certain. Any other repeated address is only
+  // suspected.
   const isOneAddress = new Set(sockets).size <= 2
   return shared === undefined
     ? undefined
@@ -109,7 +111,8 @@ function checkValues(process: ConfiguredProcess): QuorumConfigError | undefined 
   const rejected = findRejectedSetting(process)
   if (rejected === undefined) return undefined
   const setting = process.settings.find((one) => one === rejected.place)
-  // In a container, a word may be a mark that a script replaces. ZooKeeper 3.4 ignores the newer settings.
+  // The error is only suspected in two cases. In a container, a word may be a placeholder that a script replaces. And
+  // ZooKeeper 3.4 ignores the newer settings, such as `reconfigEnabled` and `secureClientPort`.
   const mayBeMark = process.network !== undefined && !/^["'\d]/.test(setting?.value ?? "")
   const isCertain = !mayBeMark && !/Enabled$|^secure/.test(setting?.name ?? "")
   return { place: rejected.place, says: `${process.name} does not start: ${rejected.says}`, isCertain }
@@ -161,7 +164,7 @@ function lacksClientPort(process: ConfiguredProcess, id: number | undefined): bo
   return port === undefined ? hasFile(process) : port.value === "0"
 }
 
-/** Such a server still votes, so the ensemble is certainly useless only if all are like that. */
+/** A server without a client port still votes, so the error is certain only if no server has one. */
 function checkClientPort(
   process: ConfiguredProcess,
   id: number | undefined,

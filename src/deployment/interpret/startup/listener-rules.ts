@@ -1,4 +1,6 @@
-// What Kafka demands of the listeners of one server, from `KafkaConfig.validateValues` of 3.1 to 4.4.
+// What Kafka demands of the listeners of one server, from `KafkaConfig.validateValues` of 3.1 to 4.4. Each rule returns
+// the setting that it rejects, or a falsy value. `expected` is put into the sentence "expected … for NAME", so some of
+// these texts end in a comma.
 
 import type { StartupRule, StartupSettings } from "./startup-settings.ts"
 
@@ -51,6 +53,7 @@ export function protocolOf(server: StartupSettings, name: string): string | unde
 
 const hasRepeats = (items: readonly string[]): boolean => new Set(items).size < items.length
 
+/** Builds the rule that each of some listener names has a security protocol. */
 const mapsEach =
   (namesIn: (server: StartupSettings) => readonly string[]): StartupRule =>
   (server) => {

@@ -17,11 +17,17 @@ export interface RejectedSetting {
   readonly isCertain: boolean
 }
 
-/** Releases before 3.5 may not know a setting, but they have the rules for these. */
+/**
+ * The settings whose rules also hold before 3.5. The catalogue of settings begins with that release, so a rejection of
+ * any other setting is not certain for an older one.
+ */
 const lastingRules =
   /^((advertised\.)?listeners|inter\.broker\.listener\.name|listener\.security\.protocol\.map|replica\..*|controller\.(listener\.names|quorum\.voters)|(node|broker|cluster)\.id|zookeeper\.connect)$/
 
-/** The releases that a server may run if the input does not say: the latest, which is assumed, and the oldest. */
+/**
+ * The releases that a server may run if the input does not say: the latest, which is assumed, and the oldest. 99.0 is
+ * later than any real release.
+ */
 const likelyReleases = { kraft: ["99.0", "3.3"], zookeeper: ["3.9.2", "3.1"] } as const
 
 /** A server of Kafka with its stated release, or else with each release that it may run. */

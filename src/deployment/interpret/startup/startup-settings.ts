@@ -17,7 +17,7 @@ export type StartupRule = (settings: StartupSettings) => Rejection | false | und
 /** A template, a config provider or wurstmeister's image replaces some values before the server checks them. */
 export const isLiteral = ({ value }: InputSetting): boolean => !placeholder.test(value) && !value.includes("_{")
 
-/** The first release that spec/settings describes. */
+/** The first release that spec/settings describes, 3.5. That table numbers a release as 100 × major + minor. */
 const firstCatalogue = 305
 
 export class StartupSettings {
@@ -52,6 +52,7 @@ export class StartupSettings {
     return this.#isGuess ? undefined : found
   }
 
+  /** The value that the input gives a setting. If the real value may be another one, it sets `#isGuess` for `ifKnown`. */
   stated(name: string): string | undefined {
     const setting = settingOf(this.process, name)
     const { unknownSettings = connectionSettings } = this.process
@@ -60,6 +61,7 @@ export class StartupSettings {
     return setting?.value.trim()
   }
 
+  /** The stated value, or else Kafka's default. */
   text(name: string): string | undefined {
     return (
       this.stated(name) ?? loadCatalogue("broker", this.catalogue ?? firstCatalogue).get(name)?.fallback ?? undefined

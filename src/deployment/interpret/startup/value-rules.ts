@@ -1,10 +1,16 @@
 // What Kafka demands of a server's ids, its quorum and pairs of its settings, from `KafkaConfig.validateValues`.
+// Each rule returns the setting that it rejects, or a falsy value. `expected` is put into the sentence "expected … for
+// NAME", so some of these texts end in a comma. `server.number` is NaN for a setting that the release lacks, so every
+// comparison with it is false, and the rule passes.
 
 import type { StartupRule, StartupSettings } from "./startup-settings.ts"
 
 const idOf = (server: StartupSettings): string | undefined => server.stated("node.id") ?? server.stated("broker.id")
 
-/** Both settings may have their defaults, so the rejection names one that is stated. */
+/**
+ * Builds the rule that the setting `low` is at most `high`, or less than it with a `gap` of 1. One of the two may have
+ * its default, so the rejection names the one that is stated.
+ */
 const atMost =
   (low: string, high: string, applies: (server: StartupSettings) => boolean = () => true, gap = 0): StartupRule =>
   (server) => {
@@ -165,7 +171,7 @@ const ofZooKeeperMode: readonly StartupRule[] = [
       Object.entries(given).find(([, read]) => read() === undefined)?.[0]
     return name ? { name, expected: "a value during a migration" } : undefined
   },
-  // An operator may supply the roles.
+  // This asks for `zookeeper.connect`, because missing roles alone prove nothing: an operator may supply them.
   (server) =>
     !server.isBefore("4.0") &&
     server.stated("zookeeper.connect") !== undefined && {

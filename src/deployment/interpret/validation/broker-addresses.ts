@@ -11,7 +11,11 @@ import { advertisedOf, interBrokerNameOf, listenersOf } from "../startup/listene
 import { type RejectedSetting, viewStartup } from "../startup/rejected-settings.ts"
 import { rolesOf, settingOf } from "../values.ts"
 
-/** A broker with the listener for other brokers, if the files show it. With an empty host it advertises its own name. */
+/**
+ * A broker with its inter-broker listener, if the files show it: as it is `advertised`, and as it is `bound`. `all` has
+ * every advertised listener. An empty advertised host stands for the broker's own name, so it is not checked. `member`
+ * describes the broker for `checkLink`, which was made for the voters of a quorum.
+ */
 function describeBroker(process: ConfiguredProcess) {
   const [server] = viewStartup(process)
   // Kafka's sample files and the images that edit them use PLAINTEXT, so a listener with that name is the default.
@@ -132,6 +136,7 @@ function checkListenerName(broker: Broker, others: readonly Broker[]): RejectedS
 function checkClientAddresses(broker: Broker, others: readonly Broker[]): RejectedSetting | undefined {
   const { network } = broker.process
   const ofControllers = settingOf(broker.process, "controller.listener.names")?.value.split(",") ?? []
+  // Only the files of single servers and Compose services (`joined`) are checked, and not Kubernetes pods.
   for (const { name, host, port } of network === undefined || network.joined ? (broker.all ?? []) : []) {
     const twin = others.find(({ all }) =>
       all?.some((one) => one.name === name && one.host === host && one.port === port),
@@ -150,6 +155,10 @@ function checkClientAddresses(broker: Broker, others: readonly Broker[]): Reject
   return undefined
 }
 
+/**
+ * Why other brokers do not reach a broker at its advertised address. `says` continues the sentence "NAME advertises
+ * ADDRESS to the other brokers, …".
+ */
 function checkAddress(
   broker: Broker,
   address: string,

@@ -19,7 +19,8 @@ export function checkBrokers(parts: ClusterParts, interpretation: Interpretation
   const shared = sharedProcesses(parts)
   const own = parts.kafka.filter((one) => !shared.includes(one))
   const found = [
-    // The settings of a shared file apply to the other processes too.
+    // The settings of a shared file apply to the other processes too. With one, no process's own settings are complete,
+    // so `unknownSettings` is removed, and no rejection is certain.
     ...checkSettings(parts.kafka.map((one) => (shared.length > 0 ? { ...one, unknownSettings: undefined } : one))),
     ...(isRunning(parts)
       ? []
@@ -78,7 +79,10 @@ function checkClusterIds(processes: readonly ConfiguredProcess[]): readonly Reje
   ]
 }
 
-/** The containers may still run on different machines, or bind different addresses of one. */
+/**
+ * Finds containers that publish the same port. That is never certain, because they may run on different machines, or
+ * bind different addresses of one.
+ */
 function checkPorts(processes: readonly ConfiguredProcess[]): readonly RejectedSetting[] {
   const ports = processes.flatMap((process) =>
     [...(process.network?.published?.keys() ?? [])].flatMap((port) =>

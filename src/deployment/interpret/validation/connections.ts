@@ -69,7 +69,10 @@ const needsControllerMechanism: ConnectionRule = (server) => {
   return enabled.includes(used) ? undefined : ["controller.listener.names", says]
 }
 
-/** Kafka does not compare these two, and fences the broker again and again. */
+/**
+ * Kafka does not check that the heartbeat interval is below the session timeout, and then fences the broker again and
+ * again. The timeout is a setting of the controller, so only a combined node shows both.
+ */
 const needsTimelyHeartbeats: ConnectionRule = (server) => {
   const [name, session] = ["broker.heartbeat.interval.ms", server.number("broker.session.timeout.ms")]
   const isLate = server.isBroker && server.isController && server.number(name) >= session

@@ -68,7 +68,7 @@ export function addedKeys({ frozen, later }: TraceBaseline): ConfigValues {
   ])
 }
 
-/** The paths that name one place in every configuration. */
+/** The paths without a `*`. Each names exactly one place in a configuration. */
 export const fixedPaths = (values: ConfigValues): readonly string[] =>
   Object.keys(values).filter((id) => !id.includes("*"))
 
@@ -76,7 +76,10 @@ export const fixedPaths = (values: ConfigValues): readonly string[] =>
 export const findMissingPaths = (config: unknown, values: ConfigValues): readonly string[] =>
   fixedPaths(values).filter((id) => partAt(config, id.split(".")) === undefined)
 
-/** The baseline for a complete configuration. A user's model has none, even if it has the name of one of ours. */
+/**
+ * The baseline for a complete configuration. It is `none` unless the configuration has every key of the baseline,
+ * because a user's model may have the name of one of ours.
+ */
 export function chooseBaseline(model: string, config: unknown): BaselineName {
   const values = readBaselineValues(newestBaseline, model, config)
   return Object.keys(values).length > 0 && findMissingPaths(config, values).length === 0 ? newestBaseline : "none"

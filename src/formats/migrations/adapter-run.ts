@@ -2,5 +2,8 @@
 
 import type { Migration } from "../stored/open.ts"
 
-/** Format 2 only adds keys. A run of format 1 has no `symptom`, so as a known failure it stands for its whole rule. */
+/**
+ * Format 2 only adds keys, so the data stays as it is. One of them is `symptom`, which narrows a known failure. A run
+ * of format 1 lacks it, and so stands for every failure of its rule.
+ */
 export const adapterRunMigrations: readonly Migration[] = [(old) => old]

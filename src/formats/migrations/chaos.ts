@@ -26,12 +26,16 @@ function renameKeys(old: SpecDocument, names: Readonly<Record<string, string>>):
   }
 }
 
-/** A check turns these on where it finds the evidence. A failure of format 1 was found with only those that it names. */
+/**
+ * The properties that `chaos` turns on automatically where it finds evidence for them. A failure of format 1 was found
+ * with only the properties that it names, so the migration skips the others.
+ */
 const propertiesByEvidence = ["exactly-once", "order", "commits-catch-up"]
 
 function migrateFailure(old: SpecDocument): SpecDocument {
   const document = renameKeys(old, { story: "timeline", promises: "properties", patience: "timeout" })
   const { data } = document
+  // A failure with the key `zookeeper` needs only the new names.
   if (!isRecord(data) || data.zookeeper !== undefined) return document
   const named: readonly unknown[] = [data.properties].flat()
   const renameKind = (fault: unknown): unknown =>
@@ -64,7 +68,7 @@ function migrateOptions(old: SpecDocument): SpecDocument {
       ...(property !== undefined && promise !== undefined && { property: [property, promise].flat() }),
       ...Object.fromEntries(faults.map((key) => [key, mapItems(data[key], renameFaults)])),
     },
-    // A value that has changed is read from the data.
+    // `typed` gives a value as it stands in the file. For the changed keys it must give nothing, so that the new data counts.
     typed: (path) => (["property", ...faults].includes(String(path[0])) ? undefined : document.typed(path)),
   }
 }

@@ -4,7 +4,10 @@ import { isRecord } from "../../support/collections.ts"
 import { partAt } from "../../support/validate.ts"
 import { withValue } from "../spec/profiled-config.ts"
 
-/** For a trace or a saved incident of format 1. Quorate wrote their keys in full, and not with dots. */
+/**
+ * Sets `racksAdvanceTogether`, which selects that former assignment, in a trace or a saved incident of format 1.
+ * Quorate wrote their keys as nested maps, so dotted keys need no handling.
+ */
 export function keepRackAssignment<Data>(data: Data): Data {
   const topics = partAt(data, ["config", "kafka", "topics"])
   const hasRacks = partAt(data, ["model"]) === "kraft" && partAt(data, ["config", "kafka", "racks"]) !== undefined

@@ -15,6 +15,7 @@ export function labelBlankLanes<S extends DrawnStep>(picture: TraceDiagram<S>): 
   return { ...picture, steps }
 }
 
+/** The word for a lane that has become blank: `empty` if it had records such as `r1`, and `up` if its process was down. */
 function labelAfter(previous: string): string {
   if (/\br\d+\b|^empty$/.test(previous)) return "empty"
   return /^(is )?(down|absent)\b|^up$/.test(previous) ? "up" : ""

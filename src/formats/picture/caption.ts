@@ -26,6 +26,7 @@ export function isMarkedStep(
   { isBroken }: DiagramCaption,
 ): boolean {
   if (step.isMarked !== undefined) return step.isMarked
+  // A trace with healing steps or an `endlessWait` is one of a liveness property.
   return isBroken && step === steps.at(-1) && endlessWait === undefined && steps.every(({ part }) => part !== "healing")
 }
 

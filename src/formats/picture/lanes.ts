@@ -38,7 +38,8 @@ export function findLanes(
 const kindOf = (name: string): string => name.replace(/ \d+$|(?<=^consumer) .*/, "")
 
 function byKind(a: string, b: string): number {
-  // A partition, such as `orders-0`, only serves.
+  // A partition, such as `orders-0`, and the group send no requests, so they come last. A kind that `order` lacks comes
+  // first.
   const rank = (name: string): number => (/-\d+$|^group$/.test(name) ? order.length : order.indexOf(kindOf(name)))
   return rank(a) - rank(b) || a.localeCompare(b, "en", { numeric: true })
 }

@@ -88,7 +88,9 @@ export function drawDiagram<S extends object>(model: Model<S>, parts: DiagramPar
   const { steps, where, healing = [], loop = [] } = parts
   const healed = loop.length > 0 || parts.unsettledAfter === undefined ? healing : healing.slice(0, healingMax)
   const plain = splitTrace(model, [...steps, ...healed, ...loop], where)
+  // Adds the clauses that say when a late message was sent, and when it arrived.
   const all = withLateMessages(model, plain, where)
+  // Only an incident has `events`. Its diagram hides the routine happenings of every step.
   const moments = parts.events === undefined ? all : withoutRoutine(all, undefined)
   const late = assignTracks(findLateDeliveries(model, plain, where), moments)
   const partOf = (number: number): TracePart =>

@@ -13,7 +13,7 @@ export interface RunByEvent {
   readonly states: readonly object[]
   /** `digest` says what an event has changed in the end. */
   readonly events: readonly { readonly title: string; readonly digest: string; readonly steps: readonly Step[] }[]
-  /** In both, `step` counts events. */
+  /** Here and in `losses`, `step` is the number of an event, and not of a step of the model. */
   readonly violation: StepHarm | undefined
   readonly losses: readonly LossStep[]
 }

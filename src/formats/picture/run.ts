@@ -55,6 +55,7 @@ interface RunParts extends DiagramParts {
 /** `focus` decides which partitions the diagram shows. They can be more than those of the violation. */
 export function drawRun(focus: { readonly model: Model<object>; readonly where: Where }, parts: RunParts): DrawnRun {
   const { steps, later = [], events = [], losses = [] } = parts
+  // Without `events`, `drawDiagram` keeps the routine happenings, which the page folds instead.
   const whole = { ...parts, where: focus.where, steps: [...steps, ...later], events: undefined }
   const picture = labelBlankLanes(drawDiagram(focus.model, whole))
   const last = picture.steps.length

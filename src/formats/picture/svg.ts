@@ -19,7 +19,10 @@ import {
 } from "./caption.ts"
 import type { DrawnStep, TraceDiagram } from "./picture.ts"
 
-/** Sizes in pixels. `letter` is a generous mean width of a letter, because the reader's font is unknown. So is `digit`. */
+/**
+ * Sizes in pixels. `words` is the right edge of the text column. `letter` and `digit` are generous mean widths of a
+ * character, because the reader's font is unknown.
+ */
 const size = { margin: 14, digit: 9, words: 352, lane: 116, line: 16, arrow: 19, letter: 8 } as const
 
 /** The diagram has a background of its own, so it is legible on any page. The colours are those of `--html`. */
@@ -185,6 +188,8 @@ function drawArrowRow(arrow: DrawnArrow, lanes: readonly string[]): Row {
   const [from = 0, to = 0] = locateArrow(arrow, lanes).map(middleOf)
   const { link, late } = arrow
   const back = to > from ? -6 : 6
+  // The end of the SVG path: nothing where a late message starts to wait, a cross for a lost one, and otherwise an
+  // arrowhead.
   const tips = { sent: "", lost: "m-4 -4l8 8m0 -8l-8 8", arrived: `m${back} -3.5l${-back} 3.5l${back} 3.5` }
   const classes = link === "cut" ? "arrow cut" : late ? "arrow late" : "arrow"
   return {

@@ -48,6 +48,7 @@ export function parseAffected({
 }): AffectedReleases | undefined {
   if (versions !== undefined) return versions
   if (affected === "no release") return "none"
+  // A range without bounds has all releases.
   if (/^every release with ZooKeeper\b/.test(affected)) return {}
   const fixedIn = many.test(fixed) ? extractVersions(fixed) : undefined
   const isNever = /^(not yet|never|no release)$/.test(fixed)

@@ -104,7 +104,11 @@ function readBugId(document: SpecDocument, at: DataPath, id: string, described: 
   throw refuse(`${entry.id} is about ${foreign}, which the model ${system.name} does not have. Remove it`)
 }
 
-/** The keys of `allowedLosses` that take `affected`. The loss of a record is judged by its cause, and needs no exemption in a property. */
+/**
+ * The keys of `allowedLosses` that take `affected`: those for which the system defines an exemption, and the causes of
+ * a lost record. The latter need no exemption in a property, because a lost record is reported with its cause, and the
+ * verdict is decided by that.
+ */
 export function listNarrowKeys({ exemptions = {}, harms }: System): readonly string[] {
   const ofRecords = harms?.lossProperties.length
     ? ["lostDisks", "lostTails", "brokersRemoved", ...Object.keys(weakSettings)]
@@ -153,7 +157,10 @@ function checkAllowedLosses(
   if (problems.length > 0) throw inputError("BAD_SPEC", document.file, problems)
 }
 
-/** The same properties with their exemptions: each tolerates what a fault has cost, or is skipped once the run has spent a budget. */
+/**
+ * Wraps the properties in their exemptions. With `affected`, a property tolerates what that fault has cost. A property
+ * that is named, or covered by `all`, is skipped once the run has spent some of that budget.
+ */
 export function withAllowedLosses(
   { exemptions = {} }: Pick<System, "exemptions">,
   { initial }: Model<object>,

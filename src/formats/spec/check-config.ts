@@ -13,7 +13,8 @@ export function checkConfig(document: SpecDocument, system: System, code: ErrorC
   const written = partAt(document.data, ["config"]) ?? {}
   const checked = validateData(plainConfig(system.config), written, newKeyHints(shapeOf(system.config), system))
   if (checked.ok) return checked.value
-  // A default that was filled in has the place of the whole configuration.
+  // Whether the user did not write the value at a path. It is then absent, or it was filled in and has the place of the
+  // key `config`.
   const isDefault = (at: DataPath): boolean =>
     partAt(document.data, at) === undefined || isDeepStrictEqual(document.place(at), document.place(["config"]))
   const problems = checked.problems.map(({ path, part, says }) => {

@@ -40,11 +40,11 @@ function findChoices({ config, rulesAt = [] }: Configurable): readonly RuleChoic
   )
 }
 
-/** The same without those of an optional part that a configuration lacks. */
+/** The rule choices of a system, without those of an optional part that this configuration lacks. */
 export const ruleChoicesIn = (system: System, config: unknown): readonly RuleChoice[] =>
   ruleChoices(system).filter(({ path }) => !isSwitchedOff(system, config, path))
 
-/** Those whose value in a configuration has one of these labels, such as `unreleased`. */
+/** The rule choices whose value in a configuration has one of these labels, such as `unreleased`. */
 export const ruleChoicesLabelled = (
   system: System,
   config: unknown,

@@ -45,6 +45,8 @@ export function findUserChoices(
   model: Model<object>,
   variations: Variations,
 ): UserChoices {
+  // Whether the user has chosen a value that can have an effect, in this configuration or with some alternative of
+  // `vary`.
   const mayMatter = (path: DataPath, isPossible = true): boolean =>
     isChosen(path) &&
     ((isPossible && findUnmetCondition(system, config, path) === undefined) ||
@@ -63,7 +65,7 @@ export function findUserChoices(
   return { rules, budgets, values }
 }
 
-/** The same choices with only some of their written values. */
+/** Filters the `values` of some choices, and keeps their rules and budgets. */
 export function keepValues(
   { rules, budgets, values = [] }: UserChoices = { rules: [], budgets: [] },
   keeps: (value: WrittenValue) => boolean | undefined,

@@ -23,7 +23,7 @@ export interface ClusterSource {
   readonly notes: readonly string[]
   /** The reasons why a pass would not be true of the real cluster. */
   readonly doubts: readonly string[]
-  /** Those of the real cluster, which the model may leave out. */
+  /** The internal topics of the real cluster, which the model may leave out. */
   readonly internalTopics?: readonly InternalTopic[]
   /** The servers that lose their disk at each restart, under their numbers in the model. */
   readonly ephemeral?: readonly { readonly kind: "broker" | "controller" | "zookeeper"; readonly id: number }[]

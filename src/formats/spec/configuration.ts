@@ -113,6 +113,8 @@ export function readConfiguration(
     ])
   }
   const { profile, note } = named
+  // The profile's values for the rules that the user has left open. `without` sets the default budgets to 0 for
+  // features that the release lacks.
   const behaviour = listProfileOverrides(profile).filter(
     ({ path }) => isFree(path) && !isSwitchedOff(system, changed, path),
   )

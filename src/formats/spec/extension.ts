@@ -49,7 +49,8 @@ export function extendSystem(
     extension,
     ...partsWithRules(extension, names),
     needOf: (property) => (restated.includes(property) ? "the original rule" : base.needOf?.(property)),
-    // A quorum's rule may wait for an added action.
+    // The search over the quorum is restricted to `actions`. The user's actions join them, because a replaced rule of
+    // the quorum may wait for one.
     quorum(config) {
       const setup = base.quorum?.(config)
       return setup?.actions ? { ...setup, actions: [...setup.actions, ...addedActions({ extension })] } : setup
@@ -70,7 +71,7 @@ const mergeAdded = (
 export const addedActions = ({ extension }: Pick<System, "extension">): readonly string[] =>
   extension?.added?.actions.map(({ name }) => name) ?? []
 
-/** The same system and properties, but with the original of these rules, or of all. */
+/** The same system and properties, in which the named rules are the original ones again. By default all are. */
 export function withoutRules(system: System, names: readonly string[] = replacedRules(system)): System {
   const { extension } = system
   if (extension === undefined) return system
@@ -78,7 +79,11 @@ export function withoutRules(system: System, names: readonly string[] = replaced
   return { ...system, ...partsWithRules(extension, kept) }
 }
 
-/** Properties need the rules too: some count quorums, and some run a model of their own. */
+/**
+ * The functions of a system that build its model and its properties, with the named rules replaced. Properties get the
+ * rules too, because some count quorums, and some run a model of their own. A restated property moves from `properties`
+ * to `unpromised`, and gets a conditional form.
+ */
 function partsWithRules(extension: AppliedExtension, names: readonly string[]) {
   const { base, properties, settings } = extension
   const rules = observeRules(extension, names)
@@ -130,7 +135,10 @@ const restatedProperties = ({ base, rules }: Pick<AppliedExtension, "base" | "ru
   ...new Set(Object.keys(rules).flatMap((name) => base.replaceableRules?.[name]?.restatedBy ?? [])),
 ]
 
-/** The restated properties that some run has skipped, in any thread. */
+/**
+ * The restated properties that some run has skipped, in any thread. `inShards` has those that other shards have
+ * reported.
+ */
 export function listContradictedProperties({ extension }: System, inShards: readonly string[] = []): readonly string[] {
   if (extension === undefined) return []
   const flags = extension.differenceFlags.subarray(Object.keys(extension.rules).length)
@@ -152,13 +160,14 @@ function buildModel(extension: AppliedExtension, config: unknown, names: readonl
   const built = isUnchanged ? base.model(config) : base.model(config, observeRules(extension, names))
   // A model with replaceable rules adds the extension itself.
   const plain = added && base.replaceableRules === undefined ? extendModel(built, added) : built
-  // The author of a model knows its symmetries.
+  // A user's own model keeps its `symmetry`, because its author knows which servers are interchangeable.
   if (isUnchanged && isCustom(base)) return plain
   const maySkip = names.some((name) => listRestating(base.replaceableRules?.[name]).length > 0)
   const model = maySkip ? withSkippedProperties(plain, flagSkipped(extension)) : plain
   return {
     ...model,
-    // The trial runs that choose the splits would count as uses of a replaced rule.
+    // Without `components`, the engine makes trial runs to choose how to split the state. Those would count as calls of
+    // a replaced rule.
     ...(names.length > 0 && { components: model.components ?? {} }),
     ...(added && model.story && { story: { ...model.story, addedActions: addedActions({ extension }) } }),
     symmetry: { none: "your own properties and rules may treat some servers differently" },

@@ -39,7 +39,10 @@ export interface GivenSettings {
 const matches = (pattern: DataPath, path: DataPath): boolean =>
   pattern.length === path.length && pattern.every((key, index) => key === "*" || key === path[index])
 
-/** `others` count as given too, such as the alternatives under `vary`. */
+/**
+ * Builds the queries with which a known setting inspects a configuration. The paths of `others`, such as the
+ * alternatives under `vary`, count as given too.
+ */
 export function collectFacts(
   config: unknown,
   { given, profile, omitted }: GivenSettings,
@@ -63,7 +66,11 @@ export function collectFacts(
   }
 }
 
-/** The changes that follow from several settings together and from the release, and the note on its weak defaults. */
+/**
+ * Calls each `combine` of the known settings once. It returns the changes that follow from several settings together
+ * and from the release, and the reasons why Kafka would not start (`refusals`). `weak` has the note on omitted settings
+ * whose defaults allow a loss.
+ */
 export function combineSettings(
   { knownSettings = [] }: System,
   facts: SettingFacts,

@@ -70,6 +70,8 @@ export function differsOnInvented(rule: RuleFunction, input: unknown, original: 
 export function listReadFields(rule: RuleFunction, input: object, originalResult: unknown): readonly string[] {
   const read = new Set<string>()
   let copied: string | undefined
+  // A spread asks for each key's descriptor just before it reads the value. So a read that directly follows such a
+  // request is part of a copy.
   const watched = new Proxy(structuredClone(input), {
     getOwnPropertyDescriptor(target, key) {
       copied = String(key)
@@ -81,7 +83,7 @@ export function listReadFields(rule: RuleFunction, input: object, originalResult
       return Reflect.get(target, key)
     },
   })
-  // The original rule may read a state that is gone by now.
+  // The rule gets the stored result in place of the original rule, which may read a state that no longer exists.
   try {
     rule(watched, () => originalResult)
   } catch {

@@ -29,7 +29,7 @@ export function readHistories(root: string, systems: readonly System[]): ChoiceH
   return found
 }
 
-/** The same without the checks, which need all systems. */
+/** The histories of all choices, without the validation of `readHistories`, which needs all systems to be loaded. */
 export const readUncheckedHistories = (root: string): ChoiceHistories =>
   cached(
     known,
@@ -68,7 +68,10 @@ function collectHistories(placed: readonly PlacedRule[], systems: readonly Syste
   return histories
 }
 
-/** Values that do not exist or are the current one, and releases that are not in order. */
+/**
+ * Finds the values that do not exist or are the current one, which is the first of a choice's values, and releases that
+ * are out of order.
+ */
 function validateHistory(
   placed: PlacedRule,
   history: readonly FormerBehaviour[],

@@ -1,3 +1,5 @@
+// Recognises the container images of Kafka and ZooKeeper by their names, and finds the release in a tag.
+
 /** The images that read their variables in the same way. `plain` ones read none, and `unknown` ones are identified by their variables. */
 export type ImageFamily =
   | "apache"

@@ -69,6 +69,7 @@ function configuration(system: System): object {
   const schema = { description: about, ...toEditorSchema(config) }
   for (const { path, value } of listRealDefaults(system))
     Object.assign(partAt(schema, toSchemaPath(path)) ?? {}, { default: value })
+  // A setting with `gather` is left out, because its name is a pattern such as `server.#`.
   for (const { name, in: part, is, gather } of knownSettings) {
     const keys = partAt(schema, ["properties", part, "properties"]) as Record<string, object> | undefined
     if (keys && is && !gather) keys[name] ??= { description: `Sets ${is}` }
@@ -163,6 +164,6 @@ const addTitle = (title: string, schema: object): object => ({
   ...schema,
 })
 
-/** The text of a schema file. */
+/** The text of a schema file. It is compact, with a line break only after each `},`. */
 export const formatSchema = (schema: object): string =>
   `${JSON.stringify(schema, null, 1).replaceAll(/(?<!\},)\n *|(?<=\n) +/g, "")}\n`

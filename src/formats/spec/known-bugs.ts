@@ -66,7 +66,10 @@ export function listGuaranteedProperties(
   return [...guaranteed, ...more, ...conditional.filter((one) => !isGuaranteed(one))]
 }
 
-/** The rules that a configuration shares with a bug, each with its right value. Empty if it does not have the bug. */
+/**
+ * The overrides that fix a bug in a configuration: the values of `mended`, and the current value of each other rule in
+ * `choice`. Empty if the configuration does not have the bug.
+ */
 export function findFix({ choice, mended = {} }: Bug, system: System, config: unknown): readonly Override[] {
   const found = ({ path }: Override): unknown => partAt(config, path)
   if (parseOverrides(choice).some((one) => found(one) !== one.value)) return []
@@ -144,7 +147,10 @@ const defaultsOf = (system: System): ReadonlyMap<string, string | undefined> =>
 const findForeignRule = ({ choice, mended }: Bug, system: System): string | undefined =>
   Object.keys({ ...choice, ...mended }).find((rule) => !defaultsOf(system).has(rule))
 
-/** A fix never replaces a third value of its rule, because it would then hide what that value breaks. */
+/**
+ * Those of some bugs that a configuration has, each with its fix. A fix changes a rule only from the value that causes
+ * the bug. If the user has chosen a third value, replacing it would hide what that value violates.
+ */
 function findPresent(system: System, config: unknown, bugs: readonly Bug[], profile?: Profile): readonly KnownBug[] {
   return bugs.flatMap((bug) => {
     if (findForeignRule(bug, system) !== undefined) return []

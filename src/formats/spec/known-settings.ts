@@ -22,6 +22,7 @@ export function findKnownSetting(
   part: DataPath,
   name: string,
 ): FoundSetting | undefined {
+  // A name that ends in a number, such as `server.1`, is listed as `server.#`.
   const number = /\.(\d{1,9})$/.exec(name)?.[1] ?? ""
   const wanted = number === "" ? name : `${name.slice(0, -number.length)}#`
   const setting = listCalled(settings, wanted).find((one) => isIn(one, part))
@@ -70,7 +71,10 @@ export function resolveSettingPath({ is = "", in: where }: KnownSetting, part: D
   return is.split(".").map((key) => (key === "*" && topic !== undefined ? topic : key))
 }
 
-/** The value of our setting; undefined where the real one has a value without a counterpart. */
+/**
+ * The model's value for that of a real setting, or undefined if it has no counterpart. In `values`, the key `#` matches
+ * any whole number, and `*` anything else.
+ */
 export function translateValue({ values, translate }: KnownSetting, value: unknown): unknown {
   if (translate !== undefined) return translate(value)
   if (values === undefined) return value

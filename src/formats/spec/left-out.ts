@@ -43,8 +43,9 @@ export function newOmissionFinder(
 }
 
 /**
- * A bug of that release, if the profile does not have the choices that bring it back. An even older rule can have the
- * same bug, so only an entry that explains a difference in its `matrix` counts.
+ * Returns a bug that the release has, if its profile lacks the choices that cause it. That alone proves nothing,
+ * because an even older value of the rule can have the same bug. So the bug counts only if its entry explains, under
+ * `matrix`, why a search with this profile does not find it.
  */
 function findOmittedBug(
   { id, model, says, choice, rules: [rule = ""], ...bug }: Bug,

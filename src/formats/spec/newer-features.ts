@@ -22,6 +22,7 @@ export function findUnsupportedFeatures(
   const wanted = newerFeatures
     .flatMap((one) => forEachName(one, config))
     .filter((one) => compareVersions(version, one.since) < 0 && isWanted(one, partAt(config, one.path)))
+  // A feature that the release lacks is an error, unless it is only a default budget, which is set to 0 instead.
   const isRefused = ({ path, value }: NewerFeature) => value !== undefined || path[0] !== "budgets" || isChosen(path)
   return {
     refused: wanted.filter(isRefused).map(({ path, since, what, see }) => ({
@@ -34,6 +35,7 @@ export function findUnsupportedFeatures(
   }
 }
 
+/** Whether a configuration turns a feature on. A feature without a `value` is a budget or an optional part. */
 const isWanted = ({ value }: NewerFeature, given: unknown): boolean =>
   value === undefined ? Boolean(given) : [given].flat().includes(value)
 

@@ -104,6 +104,8 @@ class OverrideReader {
     const translated = this.#translate(given)
     if (translated === undefined) return
     const one = this.#normaliseValue(translated)
+    // There are three cases: a setting for all topics waits until the end, a value that the present one includes
+    // changes nothing, and any other is applied.
     if (one.setting !== undefined && one.path.includes("*")) {
       this.#noteReplaced(this.#shared, one)
       this.#shared = [...this.#shared.filter(({ path }) => !covers(one, path)), one]
@@ -189,7 +191,8 @@ class OverrideReader {
     }
     const shape = { type: "object", properties: { config: this.#shape } }
     const isReplaced = (shared: SharedDefault): boolean => covers(one, membersPath(shared).slice(0, -1))
-    // A section gets the default topics here, but their values only in the end, when no later override has set them.
+    // An override of a whole section, such as `kafka`, gets the default topics here. Their shared values are left
+    // undefined until `finish`, because a later override may still set them.
     const omitted = this.#defaults.flatMap((shared) =>
       shared.members && isReplaced(shared) ? { ...shared, value: undefined } : [],
     )
@@ -203,6 +206,8 @@ class OverrideReader {
         one,
         `expected only keys of ${formatPath(path)}, found a setting of ${outside}; write --set before it`,
       )
+    // The defaults that this override writes replace those that the user had written in the same section. Those with
+    // `members` stand for omitted settings, and stay.
     this.#defaults = [
       ...defaults.filter(({ members }) => !members),
       ...this.#defaults.filter((shared) => shared.members || !isReplaced(shared)),

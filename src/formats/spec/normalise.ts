@@ -118,6 +118,7 @@ class Normaliser {
     }
   }
 
+  /** Normalises a value and its parts. `at` is its path in the result, and `from` is where the user wrote it. */
   #value(value: unknown, at: DataPath, from: DataPath): unknown {
     const shapes = shapesAt(this.#shape, at)
     if (from.length !== at.length || from.some((key, index) => key !== at[index]))
@@ -136,6 +137,8 @@ class Normaliser {
     for (const { key, value, from } of entries) {
       if (value === undefined) continue
       const known = at[0] === top ? findKnownSetting(this.#settings, at.slice(1), key) : undefined
+      // Whether it is a key of the model. Any name is, in a map with free keys (`isOpen`) such as the topics. For a
+      // name that Kafka has too, `takes` decides by the value.
       const isOwn = (isOpen || own.includes(key)) && !known?.setting.takes?.(value)
       const spelled = isOwn ? key : own.find((one) => normaliseName(one) === normaliseName(key))
       const part = at.slice(1)
@@ -274,7 +277,10 @@ class Normaliser {
   }
 }
 
-/** Whether a value is made of lists and whole numbers just where its only shape has them. A real cluster has many such lists. */
+/**
+ * Whether a value consists only of lists and whole numbers, exactly where its one shape expects them. Such a value
+ * needs no normalising, and skipping it saves time, because a real cluster has many replica lists.
+ */
 function areIntegers(value: unknown, [shape, other]: readonly (SchemaShape | undefined)[]): boolean {
   if (shape === undefined || other !== undefined) return false
   if (!Array.isArray(value)) return shape.type === "integer" && Number.isInteger(value)

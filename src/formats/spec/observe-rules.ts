@@ -15,7 +15,10 @@ export const listRestating = (rule: ReplaceableRule | undefined): readonly strin
   ...(rule?.partlyRestatedBy ?? []),
 ]
 
-/** These rules of the user, as a model takes them. */
+/**
+ * The named rules of the user, wrapped, in the form that a model takes. Under `extensionKey`, the result also carries
+ * the user's state and actions to the model.
+ */
 export const observeRules = (extension: AppliedExtension, names: readonly string[]): RuleFunctions => ({
   ...Object.fromEntries(names.map((name) => [name, observeRule(extension, name)])),
   ...(extension.added && { [extensionKey]: extension.added }),
@@ -32,6 +35,7 @@ function observeRule({ base, rules, usage, differenceFlags, added }: AppliedExte
   return (input, original) => {
     const inputText = JSON.stringify(input)
     const ownText = added && JSON.stringify(readOwnState())
+    // The user's rule with a copy of the user's state, for the trial calls below, which bypass the guard.
     const given: RuleFunction = (other, usualRule) => rule(other, usualRule, ownText && JSON.parse(ownText))
     const result = guarded(inputText, original, ownText)
     const usual = original(input)

@@ -42,7 +42,10 @@ export const toProductRelease = ({ name }: Pick<System, "name">, version: string
   mode: name === "cluster" ? "zookeeper" : name === "kraft" ? "kraft" : undefined,
 })
 
-/** A profile of Kafka says nothing about the ensemble, which keeps the current rules and their bugs. */
+/**
+ * Whether the release of a profile has a bug. A ZooKeeper bug always passes in a model of Kafka, whose profile says
+ * nothing about the ensemble, so the ensemble keeps the current rules and their bugs.
+ */
 export const isListedFor = (bug: CatalogueBug, system: System, { version }: Profile): boolean =>
   productOf(bug.system) !== productOf(system.name) || affects(bug, toProductRelease(system, version))
 
@@ -66,6 +69,7 @@ export function listBugsOfProfile(
   const { system, config, profile } = release
   const isListed = (bug: CatalogueBug): boolean => isListedFor(bug, system, profile)
   const listed = bugs.filter((bug) => isListed(toCatalogueBug(bug)))
+  // A bug with `mended` is one that the latest release still has.
   const isOpen = ({ mended }: Bug): boolean => mended !== undefined
   // An old rule that the user has set by hand is no bug of this release.
   const isOfProfile = (fix: Override): boolean => profile.choices[ruleOf(fix)]?.is === partAt(config, fix.path)
@@ -88,6 +92,7 @@ export function listBugsOfProfile(
   // The current value of a rule can have a bug that the old one lacked. The fix then uses the value that has neither.
   const laterFixes = findPresent(fixed, bugs.filter(isOpen)).flatMap(({ correction }) => correction)
   const extend = (fix: Override): Override => laterFixes.find((one) => ruleOf(one) === ruleOf(fix)) ?? fix
+  // The bugs that the release does not have, but whose rules the configuration has once all fixes are applied.
   const dormant = bugs
     .filter((bug) => !listed.includes(bug))
     .flatMap((bug) => findPresent(fixed, [bug]).map((one) => ({ ...one, releases: toCatalogueBug(bug).releases })))
@@ -102,8 +107,9 @@ export function listBugsOfProfile(
 }
 
 /**
- * A fix can wake a bug whose rules the release has, but which began only with that fix. No real release has that
- * combination, so the correction also removes the later bug.
+ * The fix of one bug may have introduced another, whose other rule values the old release has already. Applying that
+ * fix alone would make the later bug appear in a release that never had it. So this returns the fixes of each `dormant`
+ * bug that began in a release which changed one of the corrected rules.
  */
 function listExposedFixes(
   { correction }: KnownBug,

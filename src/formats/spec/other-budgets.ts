@@ -15,6 +15,8 @@ export function otherBudgets({ data }: SpecDocument, system: System, times: numb
   const shape = shapeOf(system.config)
   const all = keysAt(shape, ["budgets"])
   const covered = coveredBudgetsOf(system.name) ?? all
+  // A budget of the optional part is set only if that part is on. Any other needs an override only if its default
+  // differs.
   return all
     .map((name) => toOverride(["budgets", name], covered.includes(name) ? times : 0))
     .filter(({ path }) => partAt(data, ["config", ...path]) === undefined)

@@ -69,11 +69,13 @@ export function parseOverride(text: string): Override {
   const value = text.slice(equals + 1).trim()
   if (isSecretSetting(formatPath(path))) return toOverride(path, hidden)
   const data = value === "" ? "" : parseText(value, `--set ${text.slice(0, equals)}`).data
+  // Hides the secrets within the value. A path of more than two keys may end in a real setting's dotted name, whose
+  // text is searched too.
   const dropped = dropSecrets(data, path.length > 2 ? formatPath(path) : "")
   return JSON.stringify(dropped) === JSON.stringify(data) ? { text, path, value: data } : toOverride(path, dropped)
 }
 
-/** The same of several, from the paths and their values. */
+/** Parses several overrides, from a map of dotted paths to their values. */
 export const parseOverrides = (values: Readonly<Record<string, string>>): readonly Override[] =>
   Object.entries(values).map(([path, value]) => parseOverride(`${path}=${value}`))
 
@@ -114,7 +116,10 @@ export function tryOverrides(
   return validateData(plainConfig(system.config), data)
 }
 
-/** The keys whose values follow from the key at a path. */
+/**
+ * The keys whose values follow from the key at a path, as `replacedBy` in their schema says. An override of that key
+ * removes their earlier values.
+ */
 const listReplaced = (shape: SchemaShape, path: DataPath): readonly DataPath[] =>
   shapesAt(shape, path.slice(0, -1))
     .flatMap(listDependentKeys)

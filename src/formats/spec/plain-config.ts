@@ -1,6 +1,9 @@
 import type * as z from "zod"
 
-/** For each schema that applies profiles, the schema that it was made from. */
+/**
+ * The library exports configuration schemas whose `parse` also applies the named profile. This maps each of them to the
+ * model's own schema.
+ */
 export const plainSchemas = new WeakMap<z.ZodType, z.ZodType>()
 
 /** A schema that applies no profile. Scenarios need it, because an override can still name another profile. */

@@ -41,12 +41,14 @@ export function profiledConfig<Schema extends z.ZodType>(schema: Schema, systems
       const { data, conflicts, given } = normaliseConfig(system, payload.value)
       for (const { path, says } of conflicts)
         payload.issues.push({ code: "custom", path: path.slice(1), message: says, input: payload.value })
-      // A configuration has no notes that could name such a setting.
+      // A scenario accepts an unused setting with a note. `parse` cannot return notes, so a setting that matters is an error.
       for (const { at, because } of listUnused(given).filter(({ matters }) => matters)) {
         const message = `expected a setting that the model uses; ${because}. defineScenario accepts it, with a note`
         payload.issues.push({ code: "custom", path: [...at], message, input: payload.value })
       }
       payload.value = partAt(data, ["config"])
+      // Fills in the profile's rule choices, then `otherBudgets`, and then the values that follow from several settings
+      // together.
       payload.value = withCombined(system, withOtherBudgets(system, withProfile(payload, system)), given, payload)
       return parse(payload, context)
     }

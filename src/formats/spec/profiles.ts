@@ -86,6 +86,7 @@ export function resolveProfile(root: string, given: string, system: System): Res
   if (own !== undefined) return { profile: own }
   const all = readProfilesOf(root, system)
   const { product = "", version, note } = parseReleaseName(given) ?? {}
+  // The product of which this system has profiles: `kafka` for `kafka-2.0`.
   const ofSystem = all[0]?.name.slice(0, all[0].name.lastIndexOf("-"))
   const isOther = product !== "" && ofSystem !== product
   if (named !== undefined && (isOther || version === undefined))
@@ -123,6 +124,7 @@ function deriveProfile(
     return `expected a release from ${all[0]?.version} on, found ${given}${why} first profile is ${all[0]?.name}`
   }
   if (compareVersions(before.version, version) === 0) return { profile: before }
+  // The version, padded with zeros to at least three numbers.
   const full = [...version.split("."), "0", "0"].slice(0, Math.max(3, version.split(".").length)).join(".")
   // A file that is written for other systems still gives the release its name.
   const file = listProfileNames(root)

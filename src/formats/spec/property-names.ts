@@ -15,6 +15,7 @@ export const listExceptions = (names: readonly string[] | null): readonly string
 export const startsFromAll = (names: readonly string[] | null): boolean =>
   names === null || names.includes("all") || (names.length > 0 && listExceptions(names).length === names.length)
 
+/** The properties that a list of names selects. Null selects all that the configuration guarantees. */
 export function selectByNames(
   system: System,
   config: unknown,

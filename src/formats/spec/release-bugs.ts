@@ -41,6 +41,7 @@ export interface CatalogueBug extends Omit<OutOfScopeBug, "outOfScope" | "source
   readonly isRuleChange?: true
 }
 
+/** Only an entry that a model can show has a `document`, and only an unreported bug has a `number`. */
 export function toCatalogueBug(entry: Bug | OutOfScopeBug): CatalogueBug {
   const bug = "document" in entry ? entry : undefined
   const isPredicted = bug?.number !== undefined && bug.real?.is !== "reproduced"
@@ -140,6 +141,7 @@ export function findUpgrade(bug: CatalogueBug, { product, version, mode }: Produ
 
 const rank = ({ harm }: CatalogueBug): number => (harm === undefined ? worstFirst.length : worstFirst.indexOf(harm))
 
+/** Ranks the evidence: 0 for a reported or reproduced bug, 2 for one that only the model shows, and 1 in between. */
 const doubt = ({ isPredicted, evidence }: CatalogueBug): number => (isPredicted ? (evidence === "model" ? 2 : 1) : 0)
 
 /** The bugs of a release, the worst first. Of equal ones, those that only the model predicts come last. */

@@ -24,6 +24,7 @@ export function parseReleaseName(given: string): NamedRelease | undefined {
   const [, word, number] = plain.exec(text) ?? []
   const name = text.split(/[/\\]/).at(-1) ?? ""
   const found = (/:\S/.test(name) ? parseImageRelease(text) : undefined) ?? parsePackageRelease(name)
+  // A plain version needs no note, unless it was translated to another number, or names MSK.
   if (number !== undefined && (found === undefined || (found.version === number && word !== "msk")))
     return { product: word === "zk" ? "zookeeper" : word, version: number }
   if (found === undefined) return undefined
@@ -52,6 +53,7 @@ function parsePackageRelease(name: string): ParsedRelease | undefined {
   const [, prefix = "", number, suffix = ""] =
     packaged.exec(name.replace(/^[\w.]+-(?=kafka-\d)(?<=\d-|latest-)/, "")) ?? []
   if (number === undefined || !prefix.split(/[ _:-]+/).every((word) => productWords.test(word))) return undefined
+  // Kafka has no release from 5 to 8, so such a number is one of Confluent Platform.
   const isConfluent = /cp|confluent/.test(prefix) || /^-(ccs|ce)\b/.test(suffix) || /^[5-8]\./.test(number)
   // Confluent does not publish which ZooKeeper its releases have.
   if (/zookeeper|zk/.test(prefix))

@@ -77,7 +77,7 @@ export function withSkippedProperties(model: Model<object>, onSkip: SkipListener
   const track = (action: Action<object>): Action<object> => ({
     ...action,
     effect(draft, choice) {
-      // A looser quorum decides in the guard.
+      // The guard runs again, because a rule can differ there too: a looser quorum rule enables a step that the original refuses.
       const differences = collectDifferences(() => {
         action.guard(draft, choice)
         action.effect(draft, choice)
@@ -113,7 +113,8 @@ export function unlessContradicted(
         where = skipping.broken(state)
         if (where === null) return
         model ??= buildModel()
-        // A search passes a view of the state, which cannot be frozen.
+        // Evaluates all guards only to collect their rule calls. It gets a plain copy, because a search passes a view
+        // of the state, which cannot be frozen.
         enabledSteps(model, JSON.parse(JSON.stringify(state)) as object)
       })
       if (where === null || !differences.some(({ contradicted }) => contradicted.includes(name))) return where

@@ -173,7 +173,7 @@ export interface PlacedRule {
   readonly index: number
 }
 
-/** The same with the places of the rules, for further checks. */
+/** Like `readRules`, with the place of each rule, for the errors of further checks. */
 export function readRulesWithPlaces(folder: string): readonly PlacedRule[] {
   const rules = new Map<string, PlacedRule>()
   for (const path of rulesFiles(folder)) {

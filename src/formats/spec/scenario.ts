@@ -113,13 +113,14 @@ export function readScenario(
   return buildScenario({ ...readDocument(path), file: shownAs }, systems, overrides, root)
 }
 
-/** The same for a document that was read already. */
+/** Like `readScenario`, for a document that has been read already. */
 export function buildScenario(
   read: ClusterDocument,
   systems: readonly System[],
   overrides: readonly Override[] = [],
   root = packageRoot,
 ): Scenario {
+  // A file with `extends` and without `model` gets the model `kraft`.
   const given = withImpliedModel(openStored(read, "scenario"))
   refuseClusterKey(given, "BAD_SPEC")
   const named = partAt(given.data, ["model"])
@@ -129,6 +130,8 @@ export function buildScenario(
   const written = checkDocument(document, scenarioFileSchema, { hint: newKeyHints(shape, meant) })
   const system = findSystem(document, systems, written.model)
   const implied = written.otherBudgets === undefined ? [] : otherBudgets(document, system, written.otherBudgets)
+  // A cluster that is too large for the model is reduced to a part of it. `withReduction` adds the notes on what is
+  // left out.
   const reduce = (whole: unknown) => system.reduce?.(whole, undefined, given.source?.limits)
   const resolved = resolveCluster(given, system, { overrides, implied, root })
   const reduction = reduce(resolved.config)
@@ -138,6 +141,7 @@ export function buildScenario(
   const { model, properties } = buildModelAndProperties(system, config, document)
   const { vary = {}, allowedLosses = {}, properties: names = "all" } = written
   const isAll = names === "all" || (names.length > 0 && names.every((name) => name === "all"))
+  // The properties of a user's module are added to a list of names.
   const propertyNames = isAll ? null : withOwnNames(names, system)
   const variations = readVariations(configuration.document, vary, system, configuration)
   const accepted = readAccepted(document, { system, config, root, variations })
@@ -270,6 +274,7 @@ export function buildModelAndProperties(
 ): Pick<Scenario, "model" | "properties"> {
   try {
     const properties = propertiesByName(system, config)
+    // `withOrigin` remembers the system and the configuration of the model, which a saved trace names.
     return { model: withOrigin(system.model(config), { system, config }), properties }
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error

@@ -43,7 +43,10 @@ export function resolveSetPath(text: string, definition: Definition): Target {
   return best ?? findSettingAnywhere(text, definition.settings) ?? { path: splitUnknownPath(words, [], definition) }
 }
 
-/** Whether a value can stand at a place at all: no topic is a number. */
+/**
+ * Whether the value can stand at a target. A map with fixed keys, such as one topic, takes only a map or null. So
+ * `kafka.topics.orders.partitions=2` does not create a topic called `orders.partitions`.
+ */
 function isFor({ path, found }: Target, { shape, value }: Definition): boolean {
   const takesFields = shapesAt(shape, path).every(
     ({ type, additionalProperties: any }) => type === "object" && typeof any !== "object",

@@ -9,14 +9,20 @@ export interface SharedDefault {
   /** The path in the configuration, with `*` for the name: `kafka.topics.*.minInsyncReplicas`. */
   readonly path: DataPath
   readonly value: unknown
-  /** Set if the user has not written it. It has the members of a configuration that names none. */
+  /**
+   * Set only on the default of an omitted setting. It has the names of the topics that a configuration gets if it names
+   * none.
+   */
   readonly members?: readonly string[]
 }
 
 /** The path of the map whose members share a default: `kafka.topics`. */
 export const membersPath = ({ path }: SharedDefault): DataPath => path.slice(0, path.indexOf("*"))
 
-/** The members of a configuration that names none. The schema has them for one with the model's own defaults. */
+/**
+ * The members, such as the topics, of a configuration that names none. They come from the `members` of a default, or
+ * else from the schema's own default.
+ */
 export function copyBuiltInMembers(shape: SchemaShape, at: DataPath, defaults: readonly SharedDefault[]): unknown {
   const { members } = defaults.find((one) => one.members && formatPath(membersPath(one)) === formatPath(at)) ?? {}
   if (members === undefined) return structuredClone(shapesAt(shape, at)[0]?.default ?? {})
@@ -32,7 +38,10 @@ export const listOmittedDefaults = (
     is && shared ? { path: is.split("."), value: shared.value(omitted), members: shared.members } : [],
   )
 
-/** The path of a default in each member that has no key in its place. A member that is no map is left for validation to reject. */
+/**
+ * The path of a default in each member. A member is skipped if it has the key that decides this one (`replacedBy`), or
+ * if it is no map, which validation rejects.
+ */
 export function listMemberPaths(shared: SharedDefault, config: unknown, shape: SchemaShape): readonly DataPath[] {
   const above = membersPath(shared)
   const members = partAt(config, above)

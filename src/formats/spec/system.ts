@@ -256,7 +256,10 @@ export interface SystemDefinition<Config, S extends object> {
   readonly watchedNotices?: readonly string[]
   /** The message groups that `prompt` can deliver immediately. A counterexample delivers as many that way as it can. */
   readonly promptGroups?: readonly string[]
-  /** Names the level of a component in a decision diagram. The levels are sorted by name. By default their order is derived. */
+  /**
+   * For the exhaustive search with a decision diagram: names the level that holds the part of the state at a path. The
+   * levels are sorted by name. By default their order is derived.
+   */
   nameLevel?(path: readonly string[]): string
   /** How the sweep of `check` makes a configuration small enough for exhaustive searches. By default it is unchanged. */
   sweep?(config: Config): SweepSetup

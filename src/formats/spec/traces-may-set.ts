@@ -54,6 +54,7 @@ export function readTracesMaySet(
       : { ...document.place(["tracesMaySet", index]), says: `tracesMaySet.${index}: ${says}` }
   })
   if (problems.length > 0) throw inputError("BAD_SPEC", document.file, problems)
+  // `set` has the overrides of `--set`, and `newerFeatures` has the settings that only later releases have.
   const fixed = [...set, ...(profile === undefined ? [] : (system.newerFeatures ?? []))]
   return keys.filter((key) => !fixed.some(({ path }) => overlap(path, key.split("."))))
 }

@@ -86,6 +86,7 @@ export function readVariations(
   }
   const lists = Object.entries(vary).map(([name, list]) => list.flatMap((one, i) => read(one, ["vary", name, i])))
   if (problems.length > 0) throw inputError("BAD_SPEC", document.file, problems)
+  // Whether another setting of a configuration overrules a key that `--set` has set.
   const ignoresSet = (some: unknown): boolean =>
     (system.ignoredKeys?.(some) ?? []).some((key) => set.some((one) => covers(one, key.split("."))))
   const isAllowed = (changed: unknown): boolean =>

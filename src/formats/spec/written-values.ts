@@ -35,7 +35,7 @@ export function listWrittenValues(
       if (sets === undefined) return []
       return sets.includes("*") ? listMemberPaths({ path: sets, value }, config, shapeOf(system.config)) : [sets]
     })
-    // A list counts as one value.
+    // A path with a number leads to an item of a list. It is dropped, because a list counts as one value.
     .filter((path) => path[0] !== "budgets" && path[0] !== "prompt" && path.every((key) => typeof key === "string"))
     .filter((path) => partAt(config, path) !== undefined && !rules.some((rule) => covers(rule, path)))
     .map((path): WrittenValue => {
@@ -57,8 +57,8 @@ export function containsValue(config: unknown, { path, value }: WrittenValue): b
 }
 
 /**
- * Why no step reads a value of a configuration, such as "with kraft.grain=log". To write a default asks for nothing, and a value
- * that only describes a fault is switched off with that fault's budget.
+ * Why no step reads a value of a configuration, such as "with kraft.grain=log". Two idle values are not reported: one
+ * that equals its default, because it asks for nothing, and one that only describes a fault whose budget is 0.
  */
 export function explainIdleValue(system: System, config: unknown, { path, value }: WrittenValue): string | undefined {
   if (system.ignoredKeys?.(config).includes(path.join("."))) return "with your other settings"

@@ -10,6 +10,7 @@ export function findKind(data: unknown): FormatKind | undefined {
   const named = parseFormatName(data.format)
   if (named !== undefined) return named.kind
   if ("events" in data || "plan" in data) return "incident"
+  // A file with `steps` and `about`, but without `property`, has no certain kind.
   if ("steps" in data) return "property" in data || !("about" in data) ? "trace" : undefined
   return "about" in data ? "scenario" : undefined
 }

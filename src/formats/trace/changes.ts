@@ -105,10 +105,13 @@ function* diffLists(
   const isOneItem = old.length === now.length && old.filter((item, index) => item !== now[index]).length === 1
   const isOneField = (): boolean =>
     before.flatMap((item, at) => [...diffValues(item, after[at], [], detail)]).length === 1
+  // `isCollection` says that a list is a sorted set of records, whose positions mean nothing. It is shown as the items
+  // that it lost and gained, unless only one field of one item has changed.
   if (!(isOneItem && isOneField()) && isCollection(before) && isCollection(after)) {
     const moved = [...subtract(old, now).map((item) => `− ${item}`), ...subtract(now, old).map((item) => `+ ${item}`)]
     return yield [path, detail.moved(moved)]
   }
+  // Any other list is tried as a queue. `kept` is the index of the first old item that is still there.
   const kept = firstKept(old, now)
   if ((kept < before.length && !isOneItem) || after.length === 0 || before.length === 0) {
     const gone = old.slice(0, kept).map((item) => `− ${item}`)

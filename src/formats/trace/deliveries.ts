@@ -36,6 +36,8 @@ export function trackDeliveries<S extends object>(
       })
       .toSorted((a, b) => a.sent - b.sent)
     for (const { message, sent } of gone) {
+      // A message that is gone has arrived if the moment has an arrow between its two processes. An arrow with `link`
+      // shows a network partition instead.
       const hasArrived = happenings.some(
         ({ arrow }) => arrow?.from === message.from && arrow.to === message.to && !arrow.link,
       )

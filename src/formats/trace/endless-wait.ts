@@ -1,6 +1,10 @@
 import type { Where } from "../../engine/index.ts"
 
-/** Explains the counterexample to a `leadsTo` property, which its `where` identifies. Undefined for any other trace. */
+/**
+ * Explains the counterexample to a `leadsTo` property, which says that one condition is always followed by another.
+ * Only its `where` has `waitingSinceStep`, the step from which the run waits in vain, and `member` says who waits.
+ * Undefined for any other trace.
+ */
 export function describeEndlessWait({ waitingSinceStep, member }: Where, hasLoop: boolean): string | undefined {
   if (typeof waitingSinceStep !== "number") return undefined
   const since = waitingSinceStep === 0 ? "at the start" : `at step ${waitingSinceStep}`

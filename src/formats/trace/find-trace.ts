@@ -37,7 +37,7 @@ export function listShippedTraces(root: string): readonly string[] {
   return listYamlFiles(join(root, folder))
 }
 
-/** Node's `recursive` would ask the system about each file. */
+/** Lists the files below a folder. Node's option `recursive` is slower, because it makes a system call for each file. */
 const listYamlFiles = (path: string): readonly string[] =>
   readdirSync(path, { withFileTypes: true }).flatMap((entry) => {
     if (entry.isDirectory()) return listYamlFiles(join(path, entry.name)).map((file) => `${entry.name}/${file}`)

@@ -163,9 +163,12 @@ function checkHealing(
   { last }: Run,
   { healing = [], loop = [] }: Trace["data"],
 ): Pick<Extract<Judgement, { kind: "violated" }>, "where" | "healing" | "unsettledAfter" | "loop"> | null {
+  // If the recorded healing and loop still form a fair run that violates the property forever, that decides it.
   const forGood = checkFairRun(model, property, last, { healing, loop })
   if (forGood !== null) return { where: forGood, healing, loop }
   const again = follow(model, healing, false, last)
+  // Otherwise the engine heals: first from the end of the recorded healing, if that is still possible, and then from
+  // the end of the steps (`null`).
   const starts = again.leftOut.length === 0 && healing.length > 0 ? [again, null] : [null]
   for (const start of starts) {
     const healed = heal(model, start?.last ?? last, healingStepsMax, property)

@@ -40,7 +40,7 @@ export function withLateMessages<S extends object>(
   }))
 }
 
-/** A line that has nothing else to tell says what a message carries. */
+/** A minor clause that says what a message carries. It is printed only if its line has nothing else to say. */
 const describeReceipt = <S>(message: InFlightMessage, moment: TraceMoment<S>): Happening => ({
   who: subject(message.to),
   does: `receives ${withArticle(message)} from ${subject(message.from)}`,
@@ -48,7 +48,7 @@ const describeReceipt = <S>(message: InFlightMessage, moment: TraceMoment<S>): H
   implies: receiptsOf(message, moment),
 })
 
-/** The model's own words for the arrival of a message. */
+/** The model's own clauses for the arrival of a message, which the clauses of this file replace. */
 const receiptsOf = <S>({ from, to }: InFlightMessage, { happenings }: TraceMoment<S>): readonly string[] =>
   happenings
     .filter(({ arrow, does }) => arrow?.from === from && arrow.to === to && does.startsWith("receives "))

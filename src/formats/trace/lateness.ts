@@ -15,14 +15,15 @@ export const findLateDeliveries = <S extends object>(
   where: Where,
 ): readonly MessageDelivery[] => selectLateDeliveries(model, moments, trackDeliveries(model, moments, where))
 
-/** The same, if all journeys are known. */
+/** Like `findLateDeliveries`, for a caller that has tracked all messages already. */
 export function selectLateDeliveries<S extends object>(
   model: Model<S>,
   moments: readonly TraceMoment<S>[],
   all: readonly MessageDelivery[],
 ): readonly MessageDelivery[] {
   const late = all.filter((one) => isLate(model, moments, one))
-  // A message without an effect matters only because its receiver lacks it for a while. One such message says that.
+  // A message without a visible effect only shows that its receiver lags. The first such message on a link is enough
+  // for that, so one that waits behind another is left out.
   const isBehind = (one: MessageDelivery, other: MessageDelivery): boolean =>
     !other.message.isRoutine &&
     isOnSameLink(one.message, other.message) &&

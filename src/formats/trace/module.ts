@@ -21,6 +21,8 @@ export function findRequiredModule(
 ): TraceData["module"] {
   const { base = system, source } = system.extension ?? {}
   const rules = [...replacedRules(system)]
+  // Whether the property is the user's: the system without the extension lacks it, and it is not the engine's check for
+  // deadlocks.
   const isOwn = [...propertiesByName(base, config), noDeadlockIn({})].every(({ name }) => name !== property)
   const actions = addedActions(system).filter((name) => steps.some(({ action }) => action === name))
   if (rules.length + actions.length === 0 && !isOwn && !(source && isCustom(system))) return undefined

@@ -99,7 +99,10 @@ export function readTraceConfig(
   }
 }
 
-/** A baseline outranks a profile. That is easy to miss where the file does not show the rules in which the two differ. */
+/**
+ * Notes the rules that a trace takes from its baseline, although its profile has other values for them. The baseline
+ * wins, which is easy to miss, because the file does not show those rules.
+ */
 function notesOnProfile(
   { written, config }: { readonly written: unknown; readonly config: unknown },
   system: System,

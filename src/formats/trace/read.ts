@@ -64,8 +64,8 @@ export function readTrace(
 export const listsEvents = ({ data }: SpecDocument): boolean => findKind(data) === "incident"
 
 /**
- * The same for a document that has been read already. `implied` are the settings that the events of an incident need,
- * and `events` say which part of a large cluster they need.
+ * Like `readTrace`, for a document that has been read already. `implied` are the settings that the events of an
+ * incident need, and `events` say which part of a large cluster they need.
  */
 export function buildTrace(
   document: ClusterDocument,
@@ -86,11 +86,13 @@ export function buildTrace(
   const system = findSystem(document, systems, written.model, "BAD_TRACE")
   const whole = readTraceConfig(document, written, system, { overrides, root, implied })
   const { notes, isChosen, guess } = whole
-  // Steps fit only the cluster in which they were taken.
+  // A cluster that is too large for the model is reduced to a part of it. That is done only if there are no steps yet,
+  // as for an incident, because steps fit only the cluster in which they were taken.
   const reduce = (config: unknown) =>
     written.steps.length > 0 ? undefined : system.reduce?.(config, events as never[], document.source?.limits)
   const reduction = reduce(whole.config)
   const config = reduction?.config ?? whole.config
+  // The configuration of the file itself, without the overrides.
   const recorded = (overrides.length === 0 ? reduction : reduce(whole.recorded))?.config ?? whole.recorded
   const source = withReduction(document.source, reduction)
   const { format: _format, extends: _extends, ...keys } = written
@@ -119,6 +121,8 @@ export function buildTrace(
     property,
     overrides,
   }
+  // A trace of format 1 may have steps that the model no longer allows. They are replaced, if the trace then still has
+  // its violation.
   const replace = isFormat1 ? system.formerSteps?.(recorded) : undefined
   if (replace === undefined) return withHealingAsSteps(trace)
   // Which steps the file stands for does not depend on overrides.
@@ -131,7 +135,10 @@ export function buildTrace(
   return withHealingAsSteps({ ...trace, data: withSteps(upgrade.steps), notes: [...trace.notes, ...upgrade.notes] })
 }
 
-/** Only a liveness property tells the steps after the faults from the others. Any other property is checked in both. */
+/**
+ * Appends the healing steps to the others, unless the property is an `afterHealing` one. Only that kind treats them
+ * differently, while any other is checked in both.
+ */
 function withHealingAsSteps(trace: Trace): Trace {
   const { healing, ...data } = trace.data
   if (healing === undefined || trace.property.kind === "afterHealing") return trace

@@ -26,7 +26,10 @@ export function formatSentence(happenings: readonly Happening[]): string {
 
 const hasClause = (predicate: string): boolean => predicate.replaceAll(/\(.*?\)/g, "").includes(", ")
 
-/** Neighbours share their object, or a verb of receiving: `logs and applies r1`, `gets the replicas 1,2 and epoch 1`. */
+/**
+ * Joins neighbouring predicates that have the same object, as in `logs and applies r1`, or the same verb of receiving,
+ * as in `gets the replicas 1,2 and epoch 1`.
+ */
 function mergePredicates(predicates: readonly string[]): readonly string[] {
   const all: { readonly verbs: string[]; readonly objects: string[] }[] = []
   for (const predicate of predicates) {

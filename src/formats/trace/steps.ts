@@ -28,7 +28,7 @@ export function formatTraceStep({ action, choice }: Step): string {
   return [action, parts.join(", ")].filter((part) => part !== "").join(" ")
 }
 
-/** The same with the values that it changed. */
+/** A step in words, followed by the values that it changed. */
 export function formatWithChanges(step: Step, changes: StateChanges): string {
   const parts = Object.entries(changes).map(([path, change]) => `${path} ${change}`)
   return parts.length === 0 ? formatTraceStep(step) : `${formatTraceStep(step)}: ${parts.join(", ")}`

@@ -26,7 +26,8 @@ export function runTermExample(
   const model = system.model(readPlainConfiguration(document, system, {}))
   const own = model.actions.filter(({ kind }) => kind === "protocol")
   const steps: Step[] = []
-  // The first event can be one that would happen on its own.
+  // The protocol settles before the example begins. The action of the first event is held back, because it may be a
+  // protocol step that would otherwise have happened already.
   const start = runFairly(
     own.filter(({ name }) => name !== events[0]?.action),
     initialState(model),

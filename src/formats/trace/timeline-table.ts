@@ -63,6 +63,7 @@ export function formatTimeline(timeline: TraceTimeline, style: TimelineStyle): r
     footerItemsMax,
   )
   const hasLoop = timeline.loop.length > 0
+  // No single step violates a liveness property. Its mark goes on the end of the loop, or on a closing line.
   const isLiveness = timeline.isHealed || hasLoop || (timeline.isEndlessWait === true && style.isBroken)
   const { stepOfLoss = Number.POSITIVE_INFINITY } = style.isBroken ? {} : style
   const losing = lines.find((line) => hasState(line) && line.last >= stepOfLoss)
@@ -155,7 +156,10 @@ function elideMiddle(lines: readonly TimelineLine[]): readonly TimelineLine[] {
   return [...lines.slice(0, half), gap, ...lines.slice(-half)]
 }
 
-/** The columns that change, with all of the same kind: if one broker changes, all brokers. So does a subject. The rest is said once. */
+/**
+ * Chooses the columns to show: those that change, and those of the `subjects`, the processes that the property is
+ * about. If one broker is shown, all brokers are. `constant` lists the other columns for the footer.
+ */
 function selectColumns(
   rows: readonly Summary[],
   subjects: readonly string[],

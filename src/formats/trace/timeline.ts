@@ -97,6 +97,7 @@ export function buildTimeline<S extends object>(model: Model<S>, parts: TracePar
   // nothing.
   const needsLast = events === undefined || (parts.isBroken !== false && !isStall)
   const all = withLateMessages(model, splitTrace(model, [...steps, ...healing, ...loop, ...later], where), where)
+  // An incident hides its routine happenings, except in the violating step.
   const moments = events === undefined ? all : withoutRoutine(all, needsLast ? steps.length : undefined)
   const byStep = [...groupBy(moments, ({ number }) => number).values()]
   const summary = (state: S): Summary => story?.summary(state, where) ?? {}
@@ -112,6 +113,8 @@ export function buildTimeline<S extends object>(model: Model<S>, parts: TracePar
     ...lines(from, headings[0]?.after ?? to, isLast),
     ...headings.flatMap(({ after, text, standsForStep }, index) => {
       const own = byStep[after]?.flatMap(({ happenings }) => happenings.filter(isMajor))
+      // A heading takes the place of its first step if that has only one major happening. `last` is then the final
+      // moment of that step.
       const last = standsForStep && own?.length === 1 && !isLast(after) ? byStep[after]?.at(-1) : undefined
       const heading = {
         first: after + 1,

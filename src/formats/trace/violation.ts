@@ -43,7 +43,7 @@ export function traceOf<S extends object>(scenario: TraceOrigin<S>, report: Repo
   return createTrace(describeSearch(report, violation), scenario, violation)
 }
 
-/** The same without a report. */
+/** Like `traceOf`, for a caller that says itself how the violation was found. */
 export function createTrace<S extends object>(
   search: TraceProvenance,
   scenario: TraceOrigin<S>,

@@ -9,7 +9,10 @@ import { formatData, truncateAlike } from "../../support/text.ts"
 /** Characters of a value at most, unless the whole value is wanted. */
 const longestValue = 60
 
-/** Where a property is violated, as text. Parts that two values have in common are left out, unless `isWhole`. */
+/**
+ * Where a property is violated, as text. The key `what` becomes the heading. Unless `isWhole`, long values are cut, and
+ * the entries that all maps have in common are left out.
+ */
 export function formatWhere({ what, ...others }: Where, { isWhole = false } = {}): string {
   const entries = Object.entries(isWhole ? others : withoutCommon(others))
   const texts = entries.map(([, value]) => (isWhole ? formatData(value) : formatShort(value)))

@@ -93,7 +93,10 @@ function wrapFlow(line: string): string {
   return lines.join("\n")
 }
 
-/** Quotes what the library leaves plain. Only double quotes can hold escaped characters. */
+/**
+ * Quotes two kinds of text that the library leaves plain: `=`, which has a special meaning in YAML 1.1, and text with
+ * unprintable characters, whose escapes need double quotes.
+ */
 function quote(scalar: Scalar): void {
   if (typeof scalar.value !== "string") return
   if (scalar.value === "=" || scalar.value.search(unprintable) >= 0) scalar.type = "QUOTE_DOUBLE"
@@ -123,7 +126,7 @@ export function saveTrace(
   return saveInFolder(folder, trace.property, (path) => traceText(trace, replayWith(path)))
 }
 
-/** The same for any text, which may mention its own path. */
+/** Like `saveTrace`, for any text, which may mention its own path. */
 export function saveInFolder(folder: string, name: string, textOf: (path: string) => string): string {
   try {
     mkdirSync(folder, { recursive: true })
@@ -142,6 +145,7 @@ export function saveInFolder(folder: string, name: string, textOf: (path: string
 
 const fileName = (property: string): string => property.replaceAll(/[^\w-]+/g, "-").slice(0, 100) || "trace"
 
+/** Creates an empty file, so that no other process takes the same name. False if the name is in use. */
 function reserve(path: string): boolean {
   try {
     closeSync(openSync(path, "wx"))

@@ -15,7 +15,7 @@ const ofTransactions = [
   ...["refuse-record", "give-up-record", "repeat-request", "repeat-marker"],
 ]
 
-/** The values for what the `stated` configuration omits. `words` are those of the events. */
+/** The values that 0.6.0 gave to what the `stated` configuration omits. `words` are the words of the events. */
 export function listFormerNeeds(stated: unknown, words: readonly string[]): ConfigValues {
   const uses = (names: readonly string[]): boolean => names.some((name) => words.includes(name))
   return {
@@ -63,6 +63,10 @@ export function combineFormerSettings(facts: SettingFacts, { model, version, wor
   }
 }
 
+/**
+ * The value of `kafka.producer` that 0.6.0 derived from `enable.idempotence`, `retries`, `acks` and the release.
+ * Undefined if the configuration keeps its value.
+ */
 function chooseProducer({ at, written, hasOwnKey, isGiven }: SettingFacts, version?: string): string | undefined {
   const isBefore = (release: string): boolean => version !== undefined && compareVersions(version, release) < 0
   const [idempotence, retries] = [written("enable.idempotence"), written("retries")]

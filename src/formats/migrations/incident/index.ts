@@ -21,7 +21,10 @@ import { combineFormerSettings, listFormerNeeds } from "./implied-values.ts"
 
 const baseline = "defaults-2026"
 
-/** The only constant sign of a saved incident. */
+/**
+ * The start of the first line of each incident that Quorate has saved. Nothing else tells such a file from one that a
+ * person wrote.
+ */
 const savedSign = "# See it happen:"
 
 export const incidentMigrations = (systems: readonly System[]): readonly Migration[] => [
@@ -40,6 +43,7 @@ function addFormerValues(old: SpecDocument, system: System): SpecDocument {
     normaliseDocument({ ...old, data: { config } }, { properties: { config: shape } }, system.knownSettings ?? [])
   const written = partAt(system.name === "zookeeper" ? old.data : addTopics(old.data), ["config"]) ?? {}
   const unread = normalise(written).given.filter(({ setting }) => formerlyUnused.includes(setting?.name ?? ""))
+  // The round trip through JSON removes the keys that were set to undefined.
   const read = normalise(
     JSON.parse(JSON.stringify(unread.reduce<unknown>((all, { at }) => withValue(all, at, undefined), written))),
   )
@@ -49,6 +53,8 @@ function addFormerValues(old: SpecDocument, system: System): SpecDocument {
   if (read.conflicts.length > 0 || (release !== null && profile === undefined)) return old
 
   const version = profile === undefined ? undefined : formerProfiles[system.name]?.[profile]
+  // The configuration is completed in steps: the profile's name, the values that the events needed, the former defaults
+  // and rules, and last the values that followed from several settings together.
   const named = profile === undefined ? stated : withValue(stated, profilePath(system) ?? [], profile)
   const words = listWords(old.data)
   const withNeeds = system.name === "zookeeper" ? named : fillDefaults(named, listFormerNeeds(named, words))
@@ -67,7 +73,7 @@ function addFormerValues(old: SpecDocument, system: System): SpecDocument {
   ].reduce((all, { at, value }) => withValue(all, at, value), withRules)
   const listed = partAt(old.data, ["events"])
   const events = Array.isArray(listed) ? listed.map(interruptStops) : listed
-  // The typed texts have been read, and would replace the values that have changed.
+  // `typed` must give nothing, because the texts in the file would otherwise replace the values that have changed.
   return {
     ...old,
     place: read.place,
@@ -79,7 +85,10 @@ function addFormerValues(old: SpecDocument, system: System): SpecDocument {
 /** These settings had no effect. */
 const formerlyUnused = ["log.dirs", "process.roles", "controller.quorum.voters"]
 
-/** In a list, `stop` only began the controlled shutdown. Now the race `until all` says that. */
+/**
+ * Rewrites each `stop` that another event follows in the same list. In 0.6.0 it only began the controlled shutdown
+ * before that event, which is written `stop … until all` in format 2.
+ */
 function interruptStops(item: unknown): unknown {
   const list = [item]
     .flat(Number.POSITIVE_INFINITY)
@@ -97,7 +106,10 @@ function interruptStops(item: unknown): unknown {
 /** The words of a file's events: their names and their arguments. */
 const listWords = (data: unknown): readonly string[] => JSON.stringify(partAt(data, ["events"])).match(/[\w.-]+/g) ?? []
 
-/** Quorate lists the topics in each file that it saves. If a user has removed them, `payments` was a topic of its own shape. */
+/**
+ * Quorate lists the topics in each file that it saves. If a user has removed them, this adds those that 0.6.0 assumed:
+ * `orders`, and `payments` with its own sizes if an event names it.
+ */
 function addTopics(data: unknown): unknown {
   const config = partAt(data, ["config"])
   if ((partAt(config, ["kafka", "topics"]) ?? partAt(config, ["kafka.topics"])) !== undefined) return data

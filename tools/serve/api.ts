@@ -95,7 +95,10 @@ export function findPartition(
     : { topic, partition, replica: context.server.driver.replica(context.broker, partition) }
 }
 
-/** The brokers as a consumer with an isolation level sees them. */
+/**
+ * The brokers' configuration for a consumer's reads. At level 1, which is `read_committed`, reads end at the last
+ * stable offset.
+ */
 export const viewAtIsolation = ({ server }: BrokerRequestContext, isolationLevel: number): Kafka =>
   isolationLevel === 1 ? withReadCommitted(server.driver.kraft.kafka) : server.driver.kraft.kafka
 

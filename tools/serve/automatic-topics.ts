@@ -46,8 +46,9 @@ type Layout = Pick<TopicToCreate, "settings"> &
   Readonly<Record<"partitions" | "replicationFactor" | "startIndex", number>>
 
 /**
- * Placement counts only active brokers. The start follows that, so that the loss of another broker does not change the
- * leader.
+ * The size, the settings and the first leader of an internal topic. A template's `startIndex` is a position among all
+ * brokers, but placement counts only the active ones. So the index is converted, and the loss of another broker does
+ * not change the leader.
  */
 function chooseLayout({ plan, driver }: ClusterServer, name: string): Layout {
   const layout = name === topicOf(offsetsLog) ? offsetsTopic(plan.settings) : transactionsTopic(plan.settings)
@@ -55,7 +56,7 @@ function chooseLayout({ plan, driver }: ClusterServer, name: string): Layout {
   return { ...layout, startIndex: active.filter((broker) => broker <= layout.startIndex % plan.brokers).length }
 }
 
-/** Broker 2 leads it, so that a fault of the first topic's leader spares the coordinator. */
+/** Broker 2 (index 1) leads it, so that a fault of broker 1, which leads the first topic, spares the coordinator. */
 const offsetsTopic = (settings: ServedSettings): Layout => ({
   partitions: 1,
   startIndex: 1,

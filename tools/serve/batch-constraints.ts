@@ -25,7 +25,7 @@ export function readConstraints(settings: ServedSettings, topic: ServedTopic): B
 
 function parseLimits(settings: ServedSettings, topic: string): TopicLimits {
   const setting = (name: string): string => settings.ofTopic(topic, name)
-  // In Kafka 3, an older setting applies to a direction without a limit.
+  // The largest long means that a direction has no limit of its own. Kafka 3 then applies the older setting for both directions.
   function limit(name: string): number {
     const own = Number(setting(name))
     return own < 2 ** 63 ? own : Number(setting("message.timestamp.difference.max.ms"))

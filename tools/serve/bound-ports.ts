@@ -28,6 +28,7 @@ export class BoundPorts {
   readonly #node: string
   #isClosed = false
 
+  /** `node` is the word for a node in messages: "broker" or "server". */
   constructor(node: string) {
     this.#node = node
   }
@@ -49,6 +50,7 @@ export class BoundPorts {
     const own: TcpListener[] = []
     const close = (): Promise<void> => this.#release(own.splice(0))
     for (const [index, id] of ids.entries()) {
+      // Port 0 stays 0 for each node, so that each gets a free port.
       const one = await this.bind({ host, port: port && port + index }, (socket) => accept(id, socket)).catch((error) =>
         close().then(() => Promise.reject(error)),
       )

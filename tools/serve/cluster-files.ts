@@ -2,6 +2,9 @@
 //
 // 1. What the files omit has Kafka's default, and the user's own options replace what they state.
 // 2. A served cluster has no verdict that could be undecided. So input that is not read, and can change a setting, is refused.
+//
+// A `layout` is the cluster that the files describe: its servers, its topics, and the two internal topics `offsets` and
+// `transactions`. A gap is a fact that the files leave open, and a doubt is the sentence that tells the user about it.
 
 import { isDeepStrictEqual } from "node:util"
 import { readInputs } from "../../src/deployment/files/read-inputs.ts"
@@ -23,7 +26,7 @@ import type { ClusterOptions, TopicOptions } from "./types.ts"
 type Settings = Readonly<Record<string, string>>
 
 export interface DescribedCluster {
-  /** They have all that is served of the files, so that a saved copy needs no file. */
+  /** The options include everything that is served from the files, so a saved copy of them needs no file. */
   readonly options: ClusterOptions
   /** The settings of the files that have no effect, without their values. */
   readonly ignored: readonly GivenBrokerSetting[]
@@ -45,6 +48,7 @@ export const withClusterFiles = (
       return { set, topics: listTopics(layout, settings) }
     }
     const { set, topics } = describe(cluster.layout)
+    // A gap matters if filling it with an extreme value, in any direction, changes the served settings or topics.
     const changes = (gap: InputGap): boolean =>
       (["best", "worst", "safest", "weakest"] as const).some(
         (towards) => !isDeepStrictEqual(describe(cluster.extremeCase({ towards, gaps: [gap] })), { set, topics }),
@@ -76,11 +80,15 @@ function chooseCluster(inputs: readonly ClusterInput[], { brokers, kafka }: Clus
   return (canRun && interpretInputs(inputs, { brokers, kafka })[0]) || cluster
 }
 
-/** The brokers' settings that have an effect. Those of replication are always there, so that none is `recommended`. */
+/**
+ * The brokers' settings that have an effect. The replication settings are always listed, even if the files omit them,
+ * because the served cluster would otherwise take them from the setup `recommended`.
+ */
 function listSettings({ brokerSettings: [broker] }: InterpretedCluster, layout: ClusterLayout): Settings {
   const stated = (name: string): string | undefined => broker && settingOf(broker, name)?.value.trim()
   const defaults = defaultsOfRelease(layout)
   const { offsets, transactions, topics } = layout
+  // The topic without a name stands for those that will be created with the brokers' defaults.
   const unlisted = topics.find(({ name }) => name === null)
   const ofTopics = <Name extends keyof typeof defaults>(name: Name, value: unknown) => ({
     [name]: `${value ?? stated(name) ?? defaults[name]}`,
@@ -132,10 +140,12 @@ function refuseUnread(
   inputs: readonly ClusterInput[],
   changes: (gap: InputGap) => boolean,
 ): void {
-  // A list of variables, or the output of a tool, has no other file behind it that could have been read.
+  // `isAlone` marks input about a single process. Such a list of variables, or the output of a tool, has no other file
+  // behind it that could have been read. So a setting that it omits (the gap `unset`) has its default.
   const isAllRead = inputs.flatMap(({ processes = [] }) => processes).every(({ isAlone }) => isAlone)
   const isAssumption = (gap: InputGap): boolean =>
     gap === "topic creation" || gap === "lowest minimum" || gap === "brokers" || (gap === "unset" && isAllRead)
+  // With the gap `unseen`, a part of the cluster is missing from the input. That is always refused, and so is `anything`.
   const unread = doubts.filter(
     ({ gap }) => gap === "anything" || gap === "unseen" || (!isAssumption(gap) && changes(gap)),
   )
@@ -171,6 +181,7 @@ function chooseServers({ layout }: InterpretedCluster, options: ClusterOptions):
   }
 }
 
+/** Tells the user how the served cluster differs from the files. A broker has a `seat` if it is also a voter of the quorum. */
 function listNotes({ layout, reading, doubts }: InterpretedCluster, served: ClusterOptions): readonly string[] {
   const { offsets, transactions, topics } = layout
   const brokers = brokersOf(layout)
@@ -199,7 +210,10 @@ function listNotes({ layout, reading, doubts }: InterpretedCluster, served: Clus
   ]
 }
 
-/** The settings that only place a server in its cluster are not named, because the options have their effect. */
+/**
+ * The stated settings that have no effect. Those that an image or a chart supplies (`suppliedBy`) are not listed. Nor
+ * are those that have shaped the layout (`isRelevant`), such as ids and roles, except for racks, which are not served.
+ */
 const listIgnored = ({ brokerSettings }: InterpretedCluster): readonly GivenBrokerSetting[] =>
   brokerSettings
     .flatMap(({ settings }) => settings)

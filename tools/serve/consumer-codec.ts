@@ -26,7 +26,7 @@ export const fromOpaqueText = (text = ""): Buffer => Buffer.from(text, "latin1")
 /** Later versions only add fields at the end. */
 const newest = 3
 
-/** Null for bytes that are something else. */
+/** Decodes the fields up to version `last`. Returns null for bytes that are something else. */
 function read<Given extends WireFields>(
   fields: Given,
   text: string,
@@ -35,6 +35,7 @@ function read<Given extends WireFields>(
   const from = new ByteReader(fromOpaqueText(text))
   try {
     const given = from.number("int16")
+    // A caller that wants only the fields of version 0 accepts any stated version, even a negative one.
     const version = last === 0 ? 0 : Math.min(given, last)
     if (version < 0) return null
     return {
@@ -67,9 +68,11 @@ export const consumerCodec: ConsumerCodec = {
   partitionsOf(text) {
     if (text === "") return []
     const found = read(assignment, text)
+    // An upgrade of the group to KIP-848 would lose an assignor's own data, so an assignment with such data counts as unreadable.
     return found === null || found.userData?.length ? null : toPartitionNames(found.assigned)
   },
   assignmentOf(names, metadata = "") {
+    // The assignment states the version of the member's subscription. Its fields are the same in all versions.
     const to = new ByteWriter().number("int16", read({}, metadata)?.version ?? 0)
     writeStruct(to, assignment, { assigned: groupByTopic(names) }, { version: 0, isFlexible: false })
     return toOpaqueText(to.done())

@@ -89,7 +89,10 @@ export function committedOffsets(server: ClusterServer, group: string): Record<s
   return Object.fromEntries(Object.entries(offsets ?? {}).map(([partition, { offset }]) => [partition, Number(offset)]))
 }
 
-/** The assignment of a classic member can be anything. */
+/**
+ * A KIP-848 member has its partitions in `assigned`. A classic member has opaque bytes, which may not be a consumer's
+ * assignment.
+ */
 const assignedTo = (member: ClassicMember | ConsumerMember): readonly string[] =>
   "assigned" in member ? Object.keys(member.assigned) : decodeAssignment(member.assignment)
 

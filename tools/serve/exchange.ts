@@ -55,7 +55,8 @@ export class BrokerExchange {
     if (life !== driver.incarnationOf(broker)) return "close"
     const pending = this.#failure ?? handle(request as never, this.#context)
     if (this.#watchers.size > 0 && this.#failure === undefined) {
-      // A leader appends the first write of a transaction only after it has asked the coordinator.
+      // A leader appends the first write of a transaction only after it has asked the coordinator. So the coordinator's
+      // log is replicated before the moment `appended`, and no other partition is.
       if (api === "Produce" || api === "TxnOffsetCommit") driver.settle(transactionLog)
       this.#announce("appended")
     }

@@ -25,6 +25,8 @@ export function collectSettings({ settings = "", set = {} }: ClusterOptions): re
   return [...Object.entries(parseSettings(settings, "settings")), ...Object.entries(set)].map(
     ([written, given]): GivenBrokerSetting => {
       const value = `${given}`
+      // Environment variables have upper-case names, apart from those such as `http_proxy`. Any other name is a setting
+      // or a rule.
       if (!/^[A-Z_][A-Z\d]*(_|$)|^[a-z]+_proxy$/.test(written))
         return { written, name: written, value, kind: isBrokerSetting(written) ? "setting" : "rule" }
       const name = propertyName(/^KAFKA_(?:CFG_)?(.*)/.exec(written)?.[1] ?? "")
@@ -38,8 +40,8 @@ export const listWrittenNames = (given: readonly GivenBrokerSetting[]): readonly
 ]
 
 /**
- * One note for all settings without effect. The table of settings says which can matter. It has no values, because they
- * can be passwords.
+ * One note for all settings without effect. It warns of those that can matter in a real cluster, which are not
+ * `isHarmless`. The note shows no values, because they can be passwords.
  */
 export function describeIgnored(ignored: readonly GivenBrokerSetting[]): string {
   const names = listWrittenNames(ignored)

@@ -10,7 +10,7 @@ import type { ServerTimer } from "./timers.ts"
 
 type Coordinator = Pick<BrokerRequestContext, "server" | "broker">
 
-/** Has the epoch of the coordinator, because a new one starts all timers again. */
+/** The key of a timer includes the coordinator's leader epoch, because a new coordinator starts all timers again. */
 const keyOf = ({ server, broker }: Coordinator, groupId: string, group: GroupMetadata, timeout: GroupTimeout): string =>
   JSON.stringify([server.driver.groups.at(broker)?.leaderEpoch, groupId, timerName(group, timeout)])
 
@@ -38,8 +38,9 @@ export function* groupTimers(server: ClusterServer): Iterable<ServerTimer> {
 }
 
 /**
- * A classic group can be upgraded to the KIP-848 protocol during a join phase, and its join timer keeps running. The
- * timer has a new key then, so this copies its start time from the old key.
+ * A classic group can be upgraded to the KIP-848 protocol during a join phase, and its join timer keeps running. Only
+ * such a timer has a `phase`. It has another key after the upgrade, so this rebuilds the old key and copies the start
+ * time from it.
  */
 function inheritStart(context: Coordinator, groupId: string, group: GroupMetadata, timer: KeptTimer): void {
   if (timer.phase === undefined) return

@@ -40,6 +40,7 @@ export async function callGroupCoordinator(
   const group = groupAtBroker(context, groupId)
   if (group && "memberId" in input && renewsSession(group, input, response.error))
     restartTimer(context, groupId, group, "session", input.memberId)
+  // A classic member that has joined a KIP-848 group must send its SyncGroup before the timer `memberSync` expires.
   if (group?.type === "consumer" && input.kind === "JoinGroup" && response.error === "NONE")
     restartTimer(context, groupId, group, "memberSync", input.memberId)
   return response
@@ -56,7 +57,8 @@ export const hasOldCoordinator = ({ server }: BrokerRequestContext): boolean =>
 export const newConsumerId = (): string => randomBytes(16).toString("base64url")
 
 /**
- * Without ACLs, everybody may read, delete and describe a group, and since 4.0 also describe and alter its settings.
+ * The authorized operations of a group, with one bit for each `AclOperation`. Without ACLs, everybody may read, delete
+ * and describe a group, and since 4.0 also describe and alter its settings.
  */
 export const groupOperations = (context: BrokerRequestContext): number =>
   hasOldCoordinator(context) ? 0b1_0100_1000 : 0b1101_0100_1000

@@ -11,21 +11,28 @@ import type { ClusterOptions } from "./types.ts"
 
 type Reply = readonly [status: number, body: unknown]
 
-/** By method and path. A query in the name is an example for the user. */
+/**
+ * The handlers by method and path, such as `GET /records?topic=NAME`. Routing ignores the query, which only the 404
+ * message shows.
+ */
 type Routes = Readonly<Record<string, (query: Readonly<Record<string, string>>) => Reply | Promise<Reply>>>
 
 export interface HttpApi {
   readonly served: { run(command: string): void; status(): unknown }
   /** The advertised `host:port` of each node. */
   addresses(): readonly string[]
-  /** Those beside the routes for faults, the status and stopping. */
+  /** Further routes, beside those for faults, the status and stopping. */
   readonly routes: Routes
 }
 
 const bodyBytesMax = 4096
 const stopping = { stopping: true }
 
-/** A browser names the page in one of two headers. A page whose own name leads here has that name as its host. */
+/**
+ * Whether a web page may have sent the request. A browser names the page in `Origin` or `Referer`, or sets
+ * `Sec-Fetch-Site`. A page can also point its own DNS name at this machine, so a `Host` that is not ours is rejected
+ * too.
+ */
 function isFromPage({ headers }: IncomingMessage, addresses: readonly string[]): boolean {
   const host = (headers.host ?? "")
     .toLowerCase()
@@ -90,7 +97,8 @@ export async function serveHttp(
     if (body === stopping) response.once("close", requestStop)
     response.writeHead(status, { "content-type": type, "x-content-type-options": "nosniff" }).end(text)
   })
-  // It never follows `host`, because whoever opens the brokers to a network has not asked to open their faults too.
+  // The API does not default to the brokers' `host`, because whoever opens the brokers to a network has not asked to
+  // open their faults too.
   const { httpHost: host = loopback, http: port = 0 } = options
   const { address } = await bound.bind({ host, port }, (socket) => http.emit("connection", socket))
   const warning = describeExposure(address.host, options.users)

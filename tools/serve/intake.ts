@@ -4,10 +4,10 @@ import { DecodeError } from "../wire/decode-error.ts"
 import type { FrameDecoder } from "../wire/message-socket.ts"
 import type { ServerHost } from "./host.ts"
 
-/** The bytes of all requests that have arrived in part, or wait for their turn. */
+/** The limit for the bytes of all requests that have arrived in part, or that wait for their turn. */
 const bufferedMax = 256 * 2 ** 20
 
-/** A connection with so many bytes behind the request that is being handled is not read. */
+/** A connection is paused while more than this many bytes wait behind the request that is being handled. */
 const queuedMax = 2 ** 20
 
 export interface RequestReader {
@@ -26,7 +26,7 @@ export class RequestIntake {
   readonly #busy = new WeakSet<RequestReader>()
   #buffered = 0
 
-  /** `limit` names the size of the largest request. */
+  /** `limit` is how messages name the largest allowed request, such as "32 MiB". */
   constructor(host: ServerHost, limit: string) {
     this.#host = host
     this.#limit = limit
@@ -53,6 +53,7 @@ export class RequestIntake {
       while (!socket.destroyed) {
         const message = frames.next()
         if (message === undefined) break
+        // The four bytes of the message's length were counted too.
         this.#buffered -= 4 + message.length
         await reader.handle(message)
         if (socket.writableNeedDrain) await new Promise((resolve) => socket.once("drain", resolve))

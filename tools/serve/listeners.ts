@@ -48,6 +48,7 @@ export class ClusterListeners {
       bound,
       ca: security.ca,
       close: () => {
+        // A later listener may have taken the name, and a second `close` must not remove that one.
         if (this.byName[name]?.bound === bound) delete this.byName[name]
         return close()
       },

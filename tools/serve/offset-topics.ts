@@ -25,7 +25,10 @@ interface ResolvedTopic<Topic extends RequestedTopic> {
   }[]
 }
 
-/** For OffsetFetch. The old coordinator reads the request into a map. */
+/**
+ * For OffsetFetch. The old coordinator reads the request into a map, so it merges repeated topics and partitions, and
+ * drops empty topics.
+ */
 export function topicsToFetch<Topic extends RequestedTopic>(
   context: BrokerRequestContext,
   topics: readonly Topic[],
@@ -36,8 +39,9 @@ export function topicsToFetch<Topic extends RequestedTopic>(
 }
 
 /**
- * For commits and OffsetDelete. The broker responds for unknown partitions itself, and adds the coordinator's response
- * by topic.
+ * For commits and OffsetDelete. Kafka's broker responds for unknown partitions itself, and then merges the
+ * coordinator's response into its own, by topic. So if a partition is unknown, each topic appears once, with its
+ * unknown partitions first.
  */
 export function topicsToChange<Topic extends RequestedTopic>(
   context: BrokerRequestContext,

@@ -20,6 +20,7 @@ export function distinctPartitions<Topic extends Named, Entry>(
   indexOf: (entry: Entry) => number,
 ): (readonly [Topic, readonly Entry[]])[] {
   const [first] = topics
+  // A request about a single partition has nothing to merge.
   if (first && topics.length === 1 && entriesOf(first).length === 1) return [[first, entriesOf(first)]]
   return [...groupBy(topics, ({ name, topic, topicId }) => name || topic || topicId).values()]
     .map((same) => [same[0], [...new Map(same.flatMap(entriesOf).map((one) => [indexOf(one), one])).values()]] as const)

@@ -37,7 +37,10 @@ export function parseSettings(
   }
 }
 
-/** In Compose, a name without a value takes that of the variable with this name. */
+/**
+ * In Compose, a name without a value takes that of the variable with this name. `${NAME-}` is empty if the variable is
+ * not set.
+ */
 const inheritVariable = (name: string): Assignment => [name, /^[A-Z]\w*$/.test(name) ? `\${${name}-}` : ""]
 
 /** Without its quotes and its comment. */

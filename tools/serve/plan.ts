@@ -22,6 +22,7 @@ const newestRules = createServedRules(
 /** The options with what their cluster's files say. The readers of those are loaded only if there are any. */
 export async function readClusterOption({ cluster = [], ...options }: ClusterOptions): Promise<DescribedCluster> {
   const { settings = "", ...others } = options
+  // `settings` may be a whole file, such as a Compose file. It is then read as one of the cluster's files, under a made-up name.
   const [paths, isWhole] = [[cluster].flat(), isDocument(settings)]
   if (paths.length === 0 && !isWhole) return { options, ignored: [] }
   const { withClusterFiles } = await import("./cluster-files.ts")

@@ -112,6 +112,7 @@ export class BrokerPorts {
     const { api, version, clientId } = received
     const served = this.offered.get(api)
     if (served === undefined) throw new DecodeError(`${api} is not served`)
+    // The handler of ApiVersions rejects a wrong version itself, with a response that lists the right ones.
     if (api !== "ApiVersions" && (version < served.versions[0] || version > served.versions[1]))
       throw new DecodeError(`${api} is not served in version ${version}`)
     const context: BrokerRequestContext = {
@@ -127,8 +128,8 @@ export class BrokerPorts {
     const response = await new BrokerExchange(received, context, connection, this.watchers).run(handle)
     if (response === "close") socket.destroy()
     if (!socket.writable || typeof response === "string") return
-    // Responses that are ready together leave in one write. A fault at a later request must not take the earlier ones
-    // back.
+    // While more requests wait, their responses are collected into one write. That is not done with watchers, because a
+    // fault at a later request could close the socket and lose the earlier responses.
     if (frames.size > 0 && this.watchers.size === 0) {
       socket.cork()
       process.nextTick(() => socket.uncork())

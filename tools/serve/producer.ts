@@ -46,6 +46,8 @@ export class InternalProducer {
       const batch = newBatch([{ timestamp, key, value, headers: Object.entries(headers) }], { producer })
       const topicData = [{ name: topic, partitionData: [{ index, records: writeBatches([batch]) }] }]
       const broker = server.driver.metadata.partitions[partition]?.leader ?? 1
+      // The Produce handler is called directly, in a version that names topics by name. Without a leader, broker 1
+      // returns the error.
       const at = { server, broker, addresses: new Map(), version: 8, clientId: "", clientHost: "", isOpen: () => true }
       const asked = serveProduce.handle({ acks: -1, timeoutMs: 500, transactionalId: null, topicData } as never, at)
       server.driver.settle()

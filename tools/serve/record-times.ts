@@ -20,6 +20,7 @@ interface DeletedRecordTimes {
 
 const deleted = new WeakMap<object, DeletedRecordTimes>()
 
+/** `directoryOf` is a key for a replica's log that stays the same across restarts and cleaning. */
 const deletedOf = (replica: Replica): DeletedRecordTimes =>
   cached(deleted, directoryOf(replica), () => ({ lastBatches: new Map() }))
 

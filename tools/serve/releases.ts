@@ -76,14 +76,17 @@ const kept: ByApi = {
 }
 
 /**
- * The versions of a handler that a release has. Those of KIP-890 follow the model's rule, which came with 4.0. The
- * range may be empty.
+ * Returns a function that narrows a handler's versions to those of the release, which may leave none. The versions of
+ * KIP-890 depend on the rule choice `transactions.version` instead: with `KIP-98`, they end at those in
+ * `firstProtocol`.
  */
 export function createVersionFilter(
   plan: Pick<ServerPlan, "rules" | "version">,
 ): (served: ServedApi) => ServedApi["versions"] {
   const release = releaseOf(plan)
   const later = Object.entries(added).filter(([since]) => Number(since) > release)
+  // For each API, the first version that this release lacks. The list is reversed, so that the earliest of the later
+  // releases wins.
   const firstMissing: ByApi = Object.assign({}, ...later.map(([, apis]) => apis).reverse())
   const oldest = release < 400 ? {} : kept
   const newest = plan.rules.transactions.version === "KIP-98" ? firstProtocol : {}

@@ -35,7 +35,7 @@ export class ClusterServer extends ServerHost {
   readonly transactionStarts = new Map<TransactionalId, number>()
   /** When each timer that runs was first seen. Deleting an entry restarts its timer. */
   readonly timerStarts = new Map<string, number>()
-  /** Fetches that wait for a change of some partitions. */
+  /** The fetches that wait: for each, the function that wakes it, and the partitions whose changes it waits for. */
   readonly longPolls = new Map<() => void, ReadonlySet<PartitionName>>()
   /** Lets each fetch wait only a moment, so that consumers can close quickly. */
   endsLongPolls = false
@@ -65,5 +65,8 @@ export class ClusterServer extends ServerHost {
   }
 }
 
-/** The model keeps transactional ids as the keys of an object, where a name such as `constructor` is taken. */
+/**
+ * The model keeps transactional ids as the keys of an object. The prefix keeps an id such as `constructor` from finding
+ * an inherited member.
+ */
 export const modelId = (transactionalId: string): TransactionalId => `#${transactionalId}`

@@ -96,7 +96,10 @@ export class ServedSettings {
     group: new Map(),
     metrics: new Map(),
   }
-  /** Each write reads several defaults. No two kinds give one name different values. */
+  /**
+   * A cache for `defaultOf`, because each write reads several defaults. The name alone is the key, because no name has
+   * different defaults in two kinds of resources.
+   */
   readonly #defaults = new Map<string, string>()
   #size = 0
   #version = 0
@@ -136,7 +139,10 @@ export class ServedSettings {
     return Number(this.overrides("group", group).get(name) ?? this.defaultOf("group", name))
   }
 
-  /** The value in the whole cluster. A release without the setting behaves as its first default says. */
+  /**
+   * The value for a resource that has no override. If the release lacks the setting, the default is that of the first
+   * release that has it.
+   */
   defaultOf(kind: SettingScope, name: string): string {
     return cached(this.#defaults, name, () => {
       const setting = this.catalogue(kind).get(name) ?? loadTable(kind).find((one) => one.name === name)
@@ -165,7 +171,10 @@ export class ServedSettings {
     if (kind === "broker") this.#defaults.clear()
   }
 
-  /** All values of a broker setting and its synonyms. The first one wins. */
+  /**
+   * All values of a broker setting, in their order of precedence. Its family includes its synonyms, such as
+   * `log.retention.hours`.
+   */
   layers(setting: string, broker = allBrokers): readonly SourcedValue[] {
     const layer = (source: number, valueAt: (name: string) => string | null | undefined): readonly SourcedValue[] =>
       familyOf(setting).flatMap((name) => {

@@ -58,6 +58,7 @@ export class BatchStore {
 
   /** Stores the control batch of a commit or abort marker, and returns its number. */
   addMarker({ producerId, producerEpoch, result, coordinatorEpoch }: TxnMarker): number {
+    // A marker's value is its version, 0, and the coordinator's epoch.
     const record = {
       timestamp: Date.now(),
       value: new ByteWriter().number("int16", 0).number("int32", coordinatorEpoch).done(),
@@ -66,7 +67,7 @@ export class BatchStore {
     return this.add(writeBatches([newBatch([record], { kind: result, producer })]), 1, record.timestamp)
   }
 
-  /** The batch that holds an offset of a log. */
+  /** The batch that holds an offset of a log. Its bytes get the first offset and the leader epoch that it has in this log. */
   batchAt({ log }: Replica, offset: number): BatchStoreEntry & Readonly<Record<"first" | "epoch" | "value", number>> {
     const entry = log[offset]
     const batch = entry && this.#batches.get(entry.value)
@@ -92,7 +93,10 @@ export class BatchStore {
     this.#tidyAbove = 0
   }
 
-  /** Frees deleted and rejected batches long before the limit is reached. */
+  /**
+   * Frees deleted and rejected batches long before the limit is reached: after `noteGarbage`, or when the used memory
+   * has doubled.
+   */
   tidy(): void {
     if (this.#used > this.#tidyAbove) this.#collect()
   }

@@ -47,6 +47,7 @@ export function* runningTimers(server: ClusterServer): Iterable<ServerTimer> {
         }
   }
   yield* lagTimers(server)
+  // This is the periodic unclean election. Unless the user has set its interval, it does not wait for Kafka's default.
   for (const partition of driver.leaderless)
     if (driver.canHappen("ElectPeriodically", { partition }))
       yield {
@@ -69,7 +70,10 @@ export function* runningTimers(server: ClusterServer): Iterable<ServerTimer> {
   yield* cleanupTimers(server)
 }
 
-/** Followers that fell behind a leader in the same tick leave its ISR in one change. */
+/**
+ * Followers that fell behind a leader in the same tick leave its ISR in one change, so they are grouped by their
+ * timers' start.
+ */
 function* lagTimers(server: ClusterServer): Iterable<ServerTimer> {
   const { driver, timerStarts } = server
   const groups = groupBy(
@@ -99,6 +103,7 @@ export function fireTimers(server: ClusterServer, isDue: (timer: ServerTimer) =>
     before = fired.size
     const changed = new Set<string>()
     for (const timer of [...runningTimers(server)].filter((one) => isDue(one) && !fired.has(one.key))) {
+      // Only the timers of groups have `memberIds`.
       if (timer.memberIds && changed.has(`${timer.id}`)) continue
       if (timer.memberIds) changed.add(`${timer.id}`)
       fired.add(timer.key)

@@ -32,6 +32,7 @@ class TopicIndex {
       this.partitionCount -= known?.partitions.length ?? 0
       if (known && known.id !== id) this.#remove(known)
       if (id === undefined) continue
+      // The model numbers its topics. A topic's UUID is that of the cluster, with this number as its last eight digits.
       const uuid = clusterUuid.slice(0, -8) + id.toString(16).padStart(8, "0")
       this.#add({ name, id, uuid, partitions: partitionsOf(metadata, name) })
     }
@@ -58,6 +59,7 @@ const indexes = new WeakMap<ClusterServer, TopicIndex[]>()
 export function topicsAt(server: ClusterServer, broker?: BrokerId): Readonly<Omit<TopicIndex, "follow">> {
   const { driver, uuid } = server
   const all = cached(indexes, server, () => [])
+  // Broker ids begin at 1, so index 0 is free for the controller.
   const at = broker ?? 0
   all[at] ??= new TopicIndex()
   return all[at].follow(broker === undefined ? driver.metadata : driver.metadataAt(broker), uuid)

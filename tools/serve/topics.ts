@@ -89,11 +89,13 @@ export function addTopic(server: ClusterServer, wanted: TopicToCreate, validateO
     "INVALID_REPLICATION_FACTOR",
     `expected a replication factor from 1 to ${plan.brokers}, the number of brokers, found ${replicationFactor}`,
   ]
+  // The single partition of an internal topic does not count against the limit.
   const countedPartitions = isInternal(name) ? partitions - 1 : partitions
   const refused = validateTopic(server, wanted) ?? checkPartitionLimit(server, countedPartitions)
   if (refused !== null) return refused
   if (replicationFactor < 1 && !wanted.assignment) return wrongFactor
   if (partitions < 1) return ["INVALID_PARTITIONS", "a topic needs at least 1 partition"]
+  // Kafka draws `startIndex` and `shift`, the distance between a partition's replicas, at random. Here they are fixed.
   const start = { startIndex, shift: 0, firstPartition: 0 }
   const assignment = wanted.assignment ?? placeReplicas(kraft.kafka, metadata, { partitions, replicationFactor }, start)
   if (assignment === undefined) return wrongFactor

@@ -81,6 +81,7 @@ export async function writeInTransaction(
 ): Promise<ServedTransactionResult> {
   const result = await submit(context, { kind: "Produce", protocol: protocolAt(context, api), ...write })
   if (!result.isUnverified) return result
+  // An empty transactional id is an invalid request, as in `callTransactionCoordinator`.
   if (result.error === "INVALID_PRODUCER_ID_MAPPING" && write.id === modelId(""))
     return { ...result, error: "INVALID_REQUEST" }
   // From the last version of KIP-98 on, a client knows that it can abort after a failed verification.

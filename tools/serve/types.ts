@@ -102,7 +102,7 @@ export interface ListenerOptions {
   readonly protocol?: SecurityProtocol | undefined
 }
 
-/** Its listener options describe the listener `main`. */
+/** The options of a served cluster. Those inherited from `ListenerOptions` describe the listener `main`. */
 export interface ClusterOptions extends ListenerOptions {
   /**
    * The files or folders of a real cluster, as `survive` takes them. They give the release, the servers, the settings

@@ -24,6 +24,7 @@ export const serveAddPartitionsToTxn = defineApi("AddPartitionsToTxn", [0, 3], a
         }),
       ),
     }
+  // The model's own producers add one `partition` at a time. A real one names several, and `all` then replaces that field.
   const { error } = await callTransactionCoordinator(context, {
     kind: "AddPartitionsToTxn",
     ...senderOf(request),

@@ -117,7 +117,8 @@ function validateResourceOverrides(
   after: SettingOverrides,
 ): ApiError | null {
   const { settings } = server.plan
-  // In a subscription, only a wrong pattern counts as an invalid setting.
+  // In a metrics subscription, only a wrong `match` pattern is INVALID_CONFIG. So the other settings are checked first,
+  // with an empty pattern, and their problems are INVALID_REQUEST.
   const malformed = kind === "metrics" && validateOverrides(settings, kind, new Map([...after, ["match", ""]]))
   if (malformed) return ["INVALID_REQUEST", malformed]
   const problem = validateOverrides(settings, kind, after)

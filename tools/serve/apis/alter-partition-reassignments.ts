@@ -14,6 +14,7 @@ export const serveAlterPartitionReassignments = defineApi("AlterPartitionReassig
     const decision = withReplicas(kraft.rules, metadata, partition, replicas)
     const before = metadata.partitions[partition]
     if (typeof decision === "string" || before === undefined || allowReplicationFactorChange) return decision
+    // During a reassignment, `replicas` also has those that are being removed, which do not count for the replication factor.
     return before.replicas.length - before.removing.length === replicas.length ? decision : "INVALID_REPLICATION_FACTOR"
   }
   return {

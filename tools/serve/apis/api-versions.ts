@@ -9,7 +9,10 @@ import {
 } from "../api.ts"
 import { listFeatures } from "../releases.ts"
 
-/** Lists `offered`, of which it is a part. */
+/**
+ * The handler lists the APIs in `offered`. It reads that map at each request, because it is added to the map itself
+ * afterwards.
+ */
 export const serveApiVersions = (offered: ReadonlyMap<Api, ServedApi>): ServedApi =>
   defineApi("ApiVersions", [0, 5], (request, context) => {
     const apiKeys = [...offered.values()].map(({ api, versions: [first, maxVersion] }) => ({

@@ -23,6 +23,7 @@ export const serveConsumerGroupDescribe = defineApi(
         subscribedTopicRegex: one.pattern?.regex ?? "",
         assignment: toWireAssignment(context, heldBy(one)),
         targetAssignment: toWireAssignment(context, one.target),
+        // 1 is a KIP-848 member, and 0 a classic one. Only a classic member has `protocols`.
         memberType: one.protocols === null ? 1 : 0,
       }))
       return {

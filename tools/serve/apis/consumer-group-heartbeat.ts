@@ -36,7 +36,8 @@ function toModelInput(
   const { memberId, instanceId, memberEpoch, rackId, serverAssignor: assignor, topicPartitions } = request
   const { rebalanceTimeoutMs: rebalanceMs, subscribedTopicNames: topics, subscribedTopicRegex: regex } = request
   const { byUuid } = topicsAt(context.server, context.broker)
-  // A UUID ends with the id that the model has given its topic.
+  // The model names partitions by their topic's name. A member may still own some of a deleted topic, which gets a
+  // placeholder name from the model's topic id. That id is the last eight digits of the UUID.
   const nameOf = (uuid: string): string => byUuid.get(uuid)?.name ?? deletedTopic(Number.parseInt(uuid.slice(-8), 16))
   const owned = topicPartitions?.flatMap(({ topicId, partitions }) =>
     partitions.map((index) => partitionName(nameOf(topicId), index)),
@@ -50,6 +51,7 @@ function toModelInput(
     topics,
     ...(regex !== null && { regex }),
     owned: owned ?? null,
+    // A heartbeat with every field, as after a failure, gets the assignment again.
     isFull: rebalanceMs !== -1 && (topics ?? regex) !== null && topicPartitions !== null,
     profile: {
       clientId: context.clientId,

@@ -36,7 +36,8 @@ function create(context: BrokerRequestContext, asked: RequestedTopic, validateOn
     partitions: assignment?.length ?? given(asked.numPartitions) ?? server.number("num.partitions"),
     replicationFactor:
       assignment?.[0]?.length ?? given(asked.replicationFactor) ?? server.number("default.replication.factor"),
-    // Of a setting that is named twice, the last value counts, but none may be null.
+    // Of a setting that is named twice, the last value counts, but none may be null. So the nulls are repeated at the
+    // end, where they win and fail the validation.
     settings: new Map(
       [...asked.configs, ...asked.configs.filter(({ value }) => value === null)].map(({ name, value }) => [
         name,
@@ -50,6 +51,7 @@ function create(context: BrokerRequestContext, asked: RequestedTopic, validateOn
   })
   if (result.errorCode !== 0) return result
   return {
+    // With `validateOnly`, the topic does not exist, and so has no id of its own.
     topicId: topicsAt(server).byName.get(asked.name)?.uuid ?? randomUUID(),
     numPartitions: wanted.partitions,
     replicationFactor: wanted.replicationFactor,

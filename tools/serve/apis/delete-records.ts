@@ -50,6 +50,7 @@ async function deleteBelow(
   for (const one of live()) rememberTimes(store, one, Math.min(end, one.highWatermark))
   driver.logs.deleteBelow({ broker: context.broker, partition }, end)
   store.noteGarbage()
+  // The cluster settles as soon as the handler waits, so the first pause can be empty. Later ones wait for a lagging replica.
   for (let wait = 0; ; wait = 50) {
     const low = lowWatermark(driver.replica(context.broker, partition), live())
     if (typeof low === "string" || low >= end) return low

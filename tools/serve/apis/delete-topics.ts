@@ -29,6 +29,7 @@ export const serveDeleteTopics = defineApi("DeleteTopics", [0, 6], ({ topics, to
     .filter((one) => !isClear(one))
     .map((one) => ({ ...one, ...errorFields(["INVALID_REQUEST", "expected either a name or an id"]) }))
   const { byName, byUuid } = topicsAt(context.server)
+  // A topic can also be named twice in different ways: once by its name, and once by its id.
   const found = new Map<ServedTopic, ApiError | null>()
   for (const [reference, twice] of groupBy(asked.filter(isClear), (one) => `${one.topicId} ${one.name}`).values()) {
     const { name, topicId } = reference
@@ -47,6 +48,7 @@ export const serveDeleteTopics = defineApi("DeleteTopics", [0, 6], ({ topics, to
 
 function remove({ server: { driver, plan, store } }: BrokerRequestContext, { name }: ServedTopic): ApiError | null {
   const error = driver.administer(withoutTopic(driver.metadata, name))
+  // Without overrides, `replace` removes the topic's settings.
   if (error === null) plan.settings.replace("topic", name)
   store.noteGarbage()
   return error && [error]

@@ -3,6 +3,7 @@ import { allOperations } from "./metadata.ts"
 
 export const serveDescribeCluster = defineApi("DescribeCluster", [0, 2], (request, context) => {
   const { endpointType, includeFencedBrokers } = request
+  // Type 1 asks for the brokers, and type 2 for the controllers.
   if (endpointType !== 1)
     return errorFields([
       endpointType === 2 ? "MISMATCHED_ENDPOINT_TYPE" : "UNSUPPORTED_ENDPOINT_TYPE",

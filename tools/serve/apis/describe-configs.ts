@@ -23,6 +23,7 @@ export const serveDescribeConfigs = defineApi("DescribeConfigs", [0, 4], ({ reso
       if (room <= 0) return { ...resource, ...errorFields(["POLICY_VIOLATION", "ask for fewer resources at a time"]) }
       const all = describeSettings(context, kind, name)
       room -= all.length
+      // An empty set selects all settings. Before 4.0, the requested keys are ignored for a metrics subscription.
       const wanted = new Set(kind === "metrics" && context.server.plan.settings.release < 400 ? [] : configurationKeys)
       const configs = all.filter((one) => wanted.size === 0 || wanted.has(one.name))
       return { ...resource, configs: includeSynonyms ? configs : configs.map((one) => ({ ...one, synonyms: [] })) }

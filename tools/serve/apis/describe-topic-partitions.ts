@@ -23,6 +23,7 @@ export const serveDescribeTopicPartitions = defineApi("DescribeTopicPartitions",
     const first = name === topicName ? partitionIndex : 0
     const described =
       typeof topic === "string" ? { ...missingTopic(name), partitions: [] } : describeTopic(context, topic)
+    // Unlike Metadata, this API reports no error for a partition without a leader.
     const partitions = described.partitions.slice(first, first + room).map((one) => ({ ...one, errorCode: 0 }))
     topics.push({ ...described, partitions, topicAuthorizedOperations: allOperations.topic })
     if (first + room < described.partitions.length)

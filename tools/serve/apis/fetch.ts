@@ -33,6 +33,7 @@ const connectionCheckMs = 1000
  * `rackId`.
  */
 export const serveFetch = defineApi("Fetch", [4, 18], async (request, context) => {
+  // Epoch 0 asks for a new session, and −1 for none. Any other epoch continues a session, which cannot exist here.
   if (request.sessionEpoch > 0 || request.sessionEpoch < -1)
     return { errorCode: toErrorCode("FETCH_SESSION_ID_NOT_FOUND") }
   const { clock, longPolls } = context.server
@@ -119,6 +120,7 @@ function readPartition(
   const fetch = {
     partition,
     offset: asked.fetchOffset,
+    // From version 11 on, a follower serves consumers too (KIP-392).
     takesFollower: context.version >= 11,
     leaderEpoch: asked.currentLeaderEpoch < 0 ? replica.leaderEpoch : asked.currentLeaderEpoch,
   }
@@ -168,6 +170,8 @@ function readBatches(
   fetch.offset = skipGap(replica, fetch.offset)
   const end = segmentEnd(replica, fetch.offset)
   while (fetch.offset < end) {
+    // The model only decides whether the offset may be read. Null means that there is nothing to read yet. The bytes
+    // come from the store.
     const result = server.driver.read(read.kafka, broker, fetch)
     if (result === null) break
     if ("error" in result) return result.error
@@ -175,7 +179,8 @@ function readBatches(
     // The first batch of a response may exceed the limits, so that a consumer never sticks (KIP-74).
     if (read.bytes > 0 && read.bytes + bytes.length > room) {
       if (batches.length === 0 && read.bytes < room) return { records: noRecords }
-      // Kafka fills the room with a part of the batch.
+      // Kafka would fill the room with a part of the batch. That part is not sent here, but it counts for `minBytes`
+      // and the limits.
       read.bytes = Math.max(read.bytes, room)
       break
     }

@@ -29,6 +29,7 @@ export const serveJoinGroup = defineApi("JoinGroup", [0, 9], async (request, con
     if (error === "MEMBER_ID_REQUIRED") return ownId
     if (error === "INVALID_GROUP_ID" || error === "INVALID_SESSION_TIMEOUT") return memberId
     if (isMixed || error === "UNKNOWN_SERVER_ERROR" || error === "GROUP_MAX_SIZE_REACHED") return ""
+    // The coordinator held the request if it changed the group and the member was in it. The error then came later.
     const wasHeld = group !== before && group?.members.some((one) => one.memberId === ownId)
     if (!wasHeld) return memberId
     return error === "UNKNOWN_MEMBER_ID" ? "" : ownId

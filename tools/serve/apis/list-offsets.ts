@@ -59,7 +59,7 @@ type RequestedPartition = ListOffsets["topics"][number]["partitions"][number]
 /** Times with a special meaning. −5 and −6 ask about tiered storage, and find nothing. */
 const times = { latest: -1, earliest: -2, largest: -3, earliestLocal: -4 }
 
-/** The first version with each of them, from −1 downwards. */
+/** The first version of ListOffsets that accepts each special time, from −1 down to −6. */
 const firstVersions = [1, 1, 7, 8, 9, 11]
 
 /** Any other replica id stands for a follower. */
@@ -77,6 +77,7 @@ function findOffset(
   const { replica } = found
   if (replica === null) return "NOT_LEADER"
   const error = findRequestError(replica, epochOrNull(currentLeaderEpoch))
+  // The replica id of a debugger may ask a follower too.
   if (error !== null && (error !== "NOT_LEADER" || replicaId !== replicaIds.debugger)) return error
   const { leaderEpoch } = replica
   const isEarliest = time === times.earliest || time === times.earliestLocal

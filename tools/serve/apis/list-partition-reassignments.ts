@@ -15,6 +15,7 @@ export const serveListPartitionReassignments = defineApi(
     const moving = Object.entries(context.server.driver.metadata.partitions).filter(
       ([partition, stored]) => isBeingReassigned(stored) && (asked?.has(partition) ?? true),
     )
+    // The controller has nothing to decide here. `forwardToController` only adds the error of a broker that cannot reach it.
     return {
       ...forwardToController(context, () => null),
       topics: [...groupBy(moving, ([partition]) => topicOf(partition))].map(([name, own]) => ({

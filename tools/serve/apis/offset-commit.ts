@@ -8,6 +8,8 @@ import { callGroupCoordinator } from "../groups.ts"
  */
 export const serveOffsetCommit = defineApi("OffsetCommit", [0, 10], (request, context) => {
   const { groupId, topics } = request
+  // Version 0 stored offsets in ZooKeeper, so it is rejected. A request with only unknown partitions still gets their
+  // usual errors.
   const needsZooKeeper =
     context.version === 0 &&
     topics.some((topic) =>

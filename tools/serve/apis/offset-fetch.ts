@@ -11,7 +11,10 @@ import { callGroupCoordinator, toWireAssignment } from "../groups.ts"
 import type { ServedOffsetCommit } from "../model/group-shard.ts"
 import { topicsToFetch } from "../offset-topics.ts"
 
-/** Version 0 read from ZooKeeper. */
+/**
+ * From version 8 on, a request names several groups. Version 0 read its offsets from ZooKeeper, and so gets
+ * UNSUPPORTED_VERSION.
+ */
 export const serveOffsetFetch = defineApi("OffsetFetch", [0, 10], async (request, context) =>
   context.version < 8
     ? fetchOffsets(context, { ...request, memberId: null, memberEpoch: -1 }, request.requireStable)
@@ -48,6 +51,7 @@ async function fetchOffsets(
       : await callGroupCoordinator(context, groupId, { kind: "OffsetFetch", member, partitions, requireStable })
   // Older versions have an error only for each partition.
   if (error !== "NONE" && context.version > 1) return { groupId, errorCode: toErrorCode(error) }
+  // `unstable` has the partitions with an offset in an open transaction, which `requireStable` keeps from being read.
   const withheld = new Set(unstable)
   return {
     groupId,

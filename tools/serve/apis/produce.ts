@@ -96,6 +96,7 @@ async function write(
   bytes: Buffer | null,
 ): Promise<PartitionResponse> {
   if (typeof found === "string") return refused(index, found)
+  // Version 7 is the first that may carry zstd.
   const batch = bytes === null ? "INVALID_RECORD" : readSingleBatch(bytes, context.version >= 7)
   if (typeof batch === "string") return refused(index, batch)
   const { topic, replica, partition } = found
@@ -137,6 +138,7 @@ function storeBatch(
     )
     return { error: "KAFKA_STORAGE_ERROR" }
   }
+  // `times` is null with LogAppendTime. `withTime` copies the batch, and writes the time and its type into the header.
   const time = constraints.times ? checked.maxTimestamp : Date.now()
   return server.store.add(withTime(checked.bytes, time, constraints.times ? "create" : "append"), batch.count, time)
 }
@@ -171,6 +173,8 @@ const appendPlain: Append = ({ server, broker }, { acks }, partition, { producer
 const appendInTransaction: Append = async (context, { transactionalId }, partition, { producer, count }, value) => {
   const isInvalid = typeof value !== "number"
   const producerId = Number(producer.id)
+  // `delta` is a record's position in the batch, and `upTo(n)` counts from 1 to n. Only simulated producers number
+  // their `transaction`.
   const record = (delta: number): TxnLogRecord => ({
     kind: "record",
     value: isInvalid ? 0 : value,

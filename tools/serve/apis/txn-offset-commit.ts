@@ -35,6 +35,7 @@ export const serveTxnOffsetCommit = defineApi("TxnOffsetCommit", [0, 6], (reques
     const { error } = await context.server.clock.within(groupWriteMs, asked, { error: "COORDINATOR_NOT_AVAILABLE" })
     if (error === null && Object.keys(given.offsets).length === 0) {
       createGroup()
+      // The handler has already waited, so nobody else settles the model after this call.
       context.server.driver.settle()
     }
     if (error === "NOT_LEADER") return "NOT_COORDINATOR"
@@ -42,5 +43,5 @@ export const serveTxnOffsetCommit = defineApi("TxnOffsetCommit", [0, 6], (reques
   }),
 )
 
-/** The numbers that only the model's own applications have. */
+/** The type of a log record requires these numbers, but only the model's simulated applications use them. */
 const unnumbered = { offset: 0, member: 0, value: 0, sequence: 0, transaction: 0 }

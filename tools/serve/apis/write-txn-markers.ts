@@ -61,6 +61,8 @@ async function write(
   if (!Number.isSafeInteger(marker.producerId) || marker.producerId < 0 || marker.producerEpoch < 0)
     return "INVALID_REQUEST"
   if (!server.store.hasRoom(Buffer.alloc(0), 1)) return "KAFKA_STORAGE_ERROR"
+  // The model expects a marker from the coordinator of a transactional id. An operator is neither, so this broker and
+  // an empty id stand in.
   const request = {
     kind: "WriteTxnMarkers",
     coordinator: broker,

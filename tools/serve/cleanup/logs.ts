@@ -43,7 +43,7 @@ export function* runningLogs(server: ClusterServer, { name, partitions }: Served
 const segmentsIn = ({ server, replica, policy, now }: RunningLog): readonly ServedLogSegment[] =>
   computeSegments(server.store, replica, policy, now)
 
-/** Waits neither for a roll nor for the dirty ratio. */
+/** Compacts and deletes at once, for the fault `compact`. It waits neither for a roll nor for the dirty ratio. */
 export function cleanUpNow(log: RunningLog): void {
   roll(segmentsIn(log))
   compact(log, cleanableSegments(log))
@@ -78,6 +78,7 @@ function compact(log: RunningLog, segments: readonly ServedLogSegment[]): void {
   if (end === undefined) return
   const dirtyFrom = segments.findLast(({ state }) => state === "clean")?.end ?? replica.logStart
   const offsets = { dirtyFrom, end, highWatermark: replica.highWatermark }
+  // The input of the model's cleaner. `horizonFor` gives the time from which a batch's tombstones or its marker may be removed.
   const pass = { ...snapshotProducers(replica), ...offsets, now, horizonFor: () => now + policy.deleteRetentionMs }
   try {
     const { batches, aborted } = cleanBatches(server.plan.rules.cleaner, rewriter.read(replica, end), pass)
@@ -109,7 +110,7 @@ export function deleteOldSegments(log: RunningLog): void {
 }
 
 /**
- * The timestamp of its last batch counts, and an open transaction keeps a producer
+ * Forgets each producer whose last batch is older than `producer.id.expiration.ms`, unless it has an open transaction
  * (ProducerStateManager.isProducerExpired).
  */
 export function expireProducers(log: RunningLog): void {

@@ -9,7 +9,10 @@ import type { ClusterServer } from "../server.ts"
 /** When a check first found each generation of a group empty. So offsets can expire one check later than in Kafka. */
 const emptySince = new WeakMap<ClusterServer, ReadonlyMap<string, number>>()
 
-/** The offsets of such a group count from when its last member left, and all others from their commit (KIP-211). */
+/**
+ * The key in `emptySince` of a classic group that its members have left, or null for any other group. The offsets of
+ * such a group age from when its last member left, and all others from their commit (KIP-211).
+ */
 const emptyGeneration = (id: string, group: GroupMetadata): string | null =>
   group.type === "classic" && group.state === "Empty" && group.protocolType ? `${group.generation} ${id}` : null
 
@@ -35,7 +38,8 @@ export function expireOffsets(server: ClusterServer, now = Date.now()): void {
       .filter(([partition, { time }]) => (since ?? time) <= oldest && mayExpire(consumerCodec, group, partition))
       .filter(([partition]) => !pending.some((one) => one.partition === partition))
     for (const [partition] of expired) groups.timeOut(broker, id, { kind: "OffsetExpired", partition })
-    // `pending` has the offsets of open transactions. The coordinator ignores the deletion if the group has members.
+    // If no offset is left, neither a committed nor a pending one, the group is deleted. The coordinator ignores that
+    // if it has members.
     if (expired.length === storedIn({ offsets, pending }).length) groups.timeOut(broker, id, { kind: "DeleteGroups" })
   }
 }

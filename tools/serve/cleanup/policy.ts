@@ -15,7 +15,8 @@ export interface LogCleanupPolicy {
 }
 
 /**
- * A delete horizon is the base of its batch's timestamps, so it must stay an exact number. This is over 30,000 years.
+ * The limit for `delete.retention.ms`, which is over 30,000 years. A cleaned batch stores its timestamps as differences
+ * from its delete horizon, so the horizon must stay small enough to be an exact number.
  */
 const horizonMsMax = 2 ** 50
 

@@ -24,7 +24,10 @@ export class BatchRewriter {
     )
   }
 
-  /** Stores a batch that the cleaner has changed, under a new number. */
+  /**
+   * Stores a batch that the cleaner has changed, under a new number. The cleaner returns an unchanged batch as the same
+   * object.
+   */
   write(replica: Replica, batch: CleanableBatch): CleanableBatch {
     if (this.#read.get(batch.value) === batch) return batch
     const offsets = batch.records.map(({ offset }) => offset)
@@ -39,7 +42,10 @@ export class BatchRewriter {
 
 const decodeBatch = (bytes: Buffer): WireBatch => readBatches(bytes)[0] as WireBatch
 
-/** It has no values, so that a pass does not hold a whole log decompressed. */
+/**
+ * The cleaner only needs to know whether a record is a tombstone. So each record's value becomes `true` or null, and a
+ * pass does not hold a whole log decompressed. The batch's own `value` is its number in the store.
+ */
 function toCleanerBatch(batch: WireBatch, value: number): CleanableBatch {
   const { firstOffset, lastOffset, records, producer, kind, deleteHorizon } = batch
   return {

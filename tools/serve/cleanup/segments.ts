@@ -45,6 +45,7 @@ export function computeSegments(
   now: number,
 ): ServedLogSegment[] {
   const { log, logStart } = replica
+  // The known segments are reused, except those that were deleted or truncated. Only the batches after them are read.
   const undeleted = known.get(directoryOf(replica))?.filter(({ end }) => end > logStart) ?? []
   const segments = [...takeWhile(undeleted, ({ end, epoch }) => log[end - 1]?.epoch === epoch)]
   known.set(directoryOf(replica), segments)

@@ -85,7 +85,8 @@ function announce(
   io: Io,
 ): void {
   const { url, brokers, bootstrapServers, httpUrl, ca } = cluster
-  // Fixtures without a JSON parser search the line for a name, so a single listener must not repeat its fields.
+  // Test fixtures without a JSON parser search the line for a field's name. So `listeners` is left out if it would only
+  // repeat the main listener's fields.
   const listeners = Object.keys(cluster.listeners).length > 1 ? cluster.listeners : undefined
   io.out(isJson ? JSON.stringify({ url, brokers, bootstrapServers, httpUrl, ca, listeners }) : `kafka://${brokers[0]}`)
   if (httpUrl !== undefined && !isJson) io.out(httpUrl)

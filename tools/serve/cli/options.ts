@@ -18,7 +18,7 @@ export const clusterFlags = {
   "set-file": { type: "string", multiple: true },
 } as const
 
-/** Any comma but that of `cleanup.policy=compact,delete`. */
+/** Matches the commas that separate topics, which are all but the one in `cleanup.policy=compact,delete`. */
 const betweenTopics = /(?<!cleanup\.policy=\w+),|,(?!\s*(?:compact|delete)(?:[:,]|$))/
 
 function parseTopic(text: string): readonly [string, TopicOptions] {
@@ -72,6 +72,7 @@ export function parseClusterOptions(
   if (!hasClusterFiles) return { options: own, hasClusterFiles }
   if (zookeeper !== undefined)
     return { options: { ...own, set: { ...readEnsembleSettings(files), ...own.set } }, hasClusterFiles }
+  // This merges the files' release, servers, settings and topics into the options. `log` is set only to pass on its notes.
   const { options, ignored } = withClusterFiles(files.paths, files.texts, { ...own, log: note })
   if (ignored.length > 0) note?.(describeIgnored(ignored))
   return { options: { ...options, log: undefined }, hasClusterFiles }

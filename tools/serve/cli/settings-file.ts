@@ -18,7 +18,7 @@ import { isDocument, parseSettings } from "../pasted-settings.ts"
 export interface SettingsFiles {
   /** The files and folders of a cluster. */
   readonly paths: readonly string[]
-  /** The same for pipes, which can be read only once. */
+  /** The content of a cluster's files that are pipes, by their names, because a pipe can be read only once. */
   readonly texts: Readonly<Record<string, string>>
   /** The single settings. Later files take precedence. */
   readonly set: Readonly<Record<string, string>>
@@ -37,7 +37,11 @@ export const sortSettingsFiles = (files: readonly string[]): SettingsFiles =>
     }
   })
 
-/** A list of variables describes a cluster only on its own, and without values from a `.env`. */
+/**
+ * Whether a file describes a cluster, as opposed to single settings. Lines pasted from a Compose `environment` never
+ * do. A list of `KAFKA_` variables does only if it is the only file, and has no `$` that may need a value from a
+ * `.env`.
+ */
 function describesCluster({ file, text = "" }: InputSource, files: number): boolean {
   if (isDocument(text) || isToolOutput(text)) return true
   if (/^[ \t]*environment:|^[ \t]*(- )?["']?[A-Z][A-Z\d_]*: /m.test(text)) return false
@@ -56,11 +60,15 @@ export function readEnsembleSettings({ paths, texts }: SettingsFiles): Record<st
   const server = processes.find(({ kind }) => kind === "zookeeper")
   if (server === undefined)
     throw new QuorateError("BAD_SPEC", "--set-file: expected the files of a ZooKeeper server, found none")
+  // `suppliedBy` marks a default of an image or a chart, which no file states.
   const stated = server.settings.filter(({ suppliedBy }) => suppliedBy === undefined)
   return Object.fromEntries(stated.map(({ name, value }) => [name, /^-?\d+$/.test(value) ? value : ""]))
 }
 
-/** The file is read only if a setting has a variable. A folder with its name is usually a virtual environment of Python. */
+/**
+ * Looks up variables in a `.env` file, which is read only when a setting needs one. A folder called `.env` is ignored,
+ * because it is usually a virtual environment of Python.
+ */
 function createEnvScope(file: string): VariableScope {
   let variables: ReadonlyMap<string, InterpolatedText> | undefined
   return (name) => {

@@ -22,7 +22,10 @@ const brokerSteps = [
 
 const electionSteps = ["ResignWithoutMajority", "LeaveEpoch", "AbandonPreVote", "StandForElection"] as const
 
-/** Some older rules look at each version that a broker has missed. */
+/**
+ * A version is the metadata at one offset of the metadata log. This many recent ones are kept, because some older rules
+ * look at each version that a broker has missed.
+ */
 const versionsKept = 50
 
 /**
@@ -65,7 +68,7 @@ export class ControlPlaneDriver {
   /** Takes a step if it is possible, and returns whether it was. */
   take<Name extends keyof ServedSteps>(name: Name, choice: ServedSteps[Name]): boolean {
     if (!tryStep(this.#cluster, name, choice)) return false
-    // The end of a combined node can leave the quorum without its leader.
+    // When a node that is both broker and controller stops, the quorum may lose its leader.
     if (name.startsWith("Stop")) this.noteFault()
     this.#seal()
     this.#afterStep()

@@ -98,7 +98,10 @@ export class EnsembleDriver {
     return this.#commit(txn) ? outcome : { written: [], error: "QuotaExceeded" }
   }
 
-  /** The connections of the session are closed, except that of a client that waits for the response. */
+  /**
+   * Deletes a session and its ephemeral nodes in one transaction, in which `opened: null` marks the end. Its
+   * connections are closed, except that of the `requester`, which waits for the response.
+   */
   endSession(session: SessionId, requester?: ServedZkClient): void {
     const deletes = this.#tree.listEphemerals(session).map(newDeleteWrite)
     const { txn } = prepareWrites(this.tree, deletes, { session, zxid: this.#nextZxid(), time: 0 })

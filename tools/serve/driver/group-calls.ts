@@ -89,8 +89,10 @@ export class GroupRequestDriver {
     const before = this.#topics.get(shard)
     const { topics } = this.#host.metadataAt(broker)
     this.#topics.set(shard, topics)
+    // A topic that was created again under the same name has another id, and counts as deleted.
     const isDeleted = (topic: string): boolean =>
       !(topic in topics) || (before?.[topic] ?? topics[topic])?.topicId !== topics[topic]?.topicId
+    // A new coordinator has seen no metadata yet, so it checks all topics for which it has offsets.
     const deleted = (before === undefined ? shard.storedTopics() : findChangedKeys(before, topics)).filter(isDeleted)
     shard.deleteTopics({ kind: "TopicsDeleted", topics: deleted, ids: deleted.map((one) => before?.[one]?.topicId) })
   }

@@ -14,11 +14,12 @@ import { tryStep } from "./steps.ts"
 /** A follower that catches up needs a round for each fetch, and one for its response. */
 const roundsPerFetch = 2
 
+/** The name of the action that handles a message. It is cached, so that the string is not built for each message. */
 const handlerOf = memoizeOne((kind: FetchMessage["kind"]) => `Handle${kind}` as const)
 
 /** Takes the steps between leaders and followers, for one partition at a time. */
 export class ReplicationDriver {
-  /** The brokers whose fetches do not arrive, and those at which none arrives. */
+  /** Paused replication: the brokers whose own fetches do not arrive (`follower`), and those that no fetch reaches (`leader`). */
   readonly held = { follower: new Set<BrokerId>(), leader: new Set<BrokerId>() }
   /** The members of each ISR that are behind a leader, and cannot catch up now. */
   readonly lagging = new Map<PartitionName, readonly ReplicaPair[]>()
@@ -91,9 +92,10 @@ export class ReplicationDriver {
     let hasMoved = false
     for (const { from, to, link } of this.#links) {
       const channel = this.#cluster.state.fetchChannels[link] ?? []
-      // A step removes its message, which moves only the later ones.
+      // The loop runs backwards, because a step removes its message from the channel, which shifts only the later ones.
       for (let at = channel.length - 1; at >= 0; at -= 1) {
         const message = channel[at] as FetchMessage
+        // A message with a `result` is a response, and goes from the leader to the follower.
         const pair =
           "result" in message ? { follower: to, leader: from, partition } : { follower: from, leader: to, partition }
         if (this.held.follower.has(pair.follower) || this.held.leader.has(pair.leader)) continue

@@ -8,7 +8,10 @@ export type SettleOutcome = "atRest" | "retrying"
 /** Far more rounds than an election or a restart takes. */
 const roundsMax = 1024
 
-/** Comparing states is slow. A cycle of any length also shows in states that are this far apart. */
+/**
+ * Comparing states is slow, so only the state after every 32nd round is kept. Those samples also repeat in a cycle of
+ * any length.
+ */
 const roundsPerSample = 32
 
 /**
@@ -28,7 +31,10 @@ export function runRounds(round: () => boolean, state: () => unknown, backlog = 
   return "atRest"
 }
 
-/** No step reads the history, and the length and the epochs of a log stand for its entries. */
+/**
+ * Keeps the JSON of a state short. No step reads the `history`. A log is identified by its length and its epochs, and
+ * the records of a batch (`more`) by their number.
+ */
 function withoutBulk(key: string, value: unknown): unknown {
   if (key === "history") return undefined
   if (typeof value === "bigint") return `${value}`

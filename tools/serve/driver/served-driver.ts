@@ -242,6 +242,7 @@ export class ServedDriver extends ServedClusterView {
     const before = this.#settledMetadata
     const after = this.metadata
     this.#settledMetadata = after
+    // A change of a broker's registration can affect any partition.
     if (before.brokers !== after.brokers) this.#markUnsettled()
     else for (const one of diffMetadata(before, after).partitions) this.#markUnsettled(one)
   }

@@ -14,6 +14,7 @@ type OfBroker = { readonly broker: BrokerId }
 type OfPartition = { readonly partition: PartitionName }
 type OfVoter = { readonly voter: VoterId }
 type OfCall = { readonly call: CallName }
+/** A read of the metadata log takes all that it can get, where a search may also stop earlier. */
 type Newest = { readonly upTo: "newest" }
 type FollowerRequest = "Fetch" | "ListOffsets" | "OffsetsForLeaderEpoch"
 

@@ -113,7 +113,10 @@ export class ServedClusterView {
     return isPossible(this.#cluster, name, choice as never)
   }
 
-  /** The numbers of the batches that a log or a message still names. */
+  /**
+   * The numbers of the batches that a log, a transactional write or a fetch response still names. A log is read
+   * backwards, one entry for each batch.
+   */
   liveBatches(): ReadonlySet<number | undefined> {
     const { replicas, calls } = this.#cluster.state
     const named = new Set<number | undefined>()

@@ -23,6 +23,7 @@ export class ProduceDriver {
     this.#cluster = cluster
   }
 
+  /** Returns the batch's first offset, or an error. A write that waits for the ISR is identified by the number of its batch. */
   submit(broker: BrokerId, request: ProduceMessage): Promise<number | ServedProduceError> {
     const result = appendAsLeader(this.#cluster.kraft.kafka, this.#cluster.state, broker, outsideClient, request)
     if (typeof result === "string" || request.acks !== "all") return Promise.resolve(result)

@@ -40,9 +40,16 @@ export function runFaultCommand(
   )
 }
 
+/**
+ * The first word, in lower case and with an alias replaced. The callback keeps `readEventName` from joining it with the
+ * second word.
+ */
 const parseCommandName = (words: Words): string => readEventName(words, () => false).name
 
-/** A command as its usage spells it. The names of topics, groups and errors stay as they are. */
+/**
+ * A command as its usage spells it: aliases are replaced, and `broker 2` becomes `2`. The names of topics, groups and
+ * errors stay as they are.
+ */
 function respell({ usages }: ServedFaultTarget, all: Words): { readonly command: string; readonly words: Words } {
   const usageOf = (name: string) => Object.values(usages).find(([usage]) => usage.split(" ")[0] === name)?.[0]
   const { name, rest } = readEventName(all, (one) => usageOf(one) !== undefined)
@@ -62,6 +69,7 @@ function readFault(target: ServedFaultTarget, all: Words): (request?: TriggerReq
   const { name, usage } = findUsage(target, command, words)
   const argumentsAt = (it?: number): readonly unknown[] =>
     words.flatMap((word, at) => target.parseArgument(usage.match(/[A-Z]+/g)?.[at], word, it))
+  // This call only validates the words. No request has arrived yet, so node 1 stands in for `it`.
   const [value] = argumentsAt(1)
   if (name === "delay" && !/^\d{1,9}$/.test(`${value}`)) refuse(`expected milliseconds, found ${value}`)
   return (request) => {
@@ -81,6 +89,7 @@ function findUsage({ usages }: ServedFaultTarget, command: string, words: Words)
     refuse(
       `expected a fault, found ${command || "nothing"}${formatSuggestion(command, new Set(all.map(({ first }) => first)))}`,
     )
+  // A last argument in brackets is optional.
   const most = found.usage.split(" ").length - 1
   return words.length === most || (words.length === most - 1 && found.usage.endsWith("]"))
     ? found

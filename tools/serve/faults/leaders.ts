@@ -31,6 +31,7 @@ function move(context: ClusterFaultContext, partition: PartitionName, wanted: nu
   const { driver } = context
   const { leader, isr, replicas } = driver.metadata.partitions[partition] as PartitionRegistration
   const others = isr.filter((one) => one !== leader)
+  // By default, leadership moves to another ISR member, preferably one with a higher id.
   const to = wanted ?? others.find((one) => one > Number(leader)) ?? others[0]
   if (to === leader) return
   if (to === undefined || !others.includes(to))

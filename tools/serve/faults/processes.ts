@@ -16,7 +16,7 @@ function halt(
   return { command: `${command} ${broker}`, kind: "broker", id: broker, repair: () => start(context, broker) }
 }
 
-/** Such a controller has the number of its broker. */
+/** Whether a controller shares its process with a broker. It then has the same id as that broker. */
 const isCombined = ({ server }: ClusterFaultContext, voter: number): boolean => voter <= server.plan.combinedNodes
 
 function start(context: ClusterFaultContext, broker: number): void {
@@ -29,6 +29,7 @@ export const crash = (context: ClusterFaultContext, broker: number): ActiveFault
 export function shutDown(context: ClusterFaultContext, broker: number): ActiveFault {
   const { server, driver } = context
   driver.checkpoint(broker)
+  // A broker that is still starting cannot do a controlled shutdown, so it is killed.
   const fault = halt(context, "stop", driver.isServing(broker) ? "ShutDownBroker" : "CrashBroker", broker)
   // A controlled shutdown waits until each other broker has learnt of it, or is fenced. So if the broker is still up,
   // the sessions of unreachable brokers expire now.

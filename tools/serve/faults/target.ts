@@ -51,6 +51,7 @@ export function inject(target: ServedFaultTarget, name: string, [first, ...rest]
   if (!Object.hasOwn(handlers, name))
     refuse(`expected a fault, found ${name}${formatSuggestion(`${name}`, Object.keys(handlers))}`)
   const placeholder = usages[name]?.[0].split(" ")[1]
+  // If the first argument is the id of a node, it is validated here, so that the handlers need not do that.
   const subject = placeholder === node.toUpperCase() ? target.parseArgument(placeholder, `${first}`) : first
   try {
     return context.active.add([(handlers[name] as FaultHandler<unknown[]>)(context, subject, ...rest) ?? []].flat())

@@ -25,12 +25,14 @@ export function expire(
 
 export function expireBroker({ driver }: ClusterFaultContext, broker: number): undefined {
   if (driver.quorum.leader === null) refuse("only an active controller can fence a broker. Restart one")
+  // `ExpireLostSession` is for a broker that is down or cut off, and `ExpireSession` for one that still reaches the controller.
   if (!driver.tryEvent("ExpireLostSession", { broker }) && !driver.tryEvent("ExpireSession", { broker }))
     refuse(`broker ${broker} has no session`)
 }
 
 export function expireMember(context: ClusterFaultContext, group: string, member?: string): undefined {
   const members = clusterStatus(context.server).groups[group]?.members ?? []
+  // `member` is a member id or a client id. Without it, every member is meant.
   const isMeant = (id: string): boolean =>
     [undefined, id, members.find((one) => one.memberId === id)?.clientId].includes(member)
   if (

@@ -38,7 +38,10 @@ export function readActiveProducers({
   deletedBatches = [],
 }: Replica): ReadonlyMap<string, Readonly<ActiveProducer>> {
   const producers = new Map<string, ActiveProducer>()
-  /** Takes a record, or a marker, which has no sequence number. */
+  /**
+   * Updates a producer from the last entry of a batch, which is at offset `at` and `delta` offsets after the first. A
+   * marker has no sequence number.
+   */
   function note(
     id: string,
     producerEpoch: number,
@@ -54,6 +57,7 @@ export function readActiveProducers({
     return Object.assign(known, { producerEpoch, lastOffset: at - delta })
   }
   for (const batch of deletedBatches) note(batch.id, batch.epoch, batch, batch.offset, batch.offsetDelta)
+  // `isWritten` means a record or an offset of a transaction, as opposed to a marker or a coordinator's own record.
   log.forEach((entry, at) => {
     // Only the last record of each batch is read.
     if (!entry || log[at + 1]?.offsetDelta) return

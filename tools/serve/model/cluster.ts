@@ -126,7 +126,8 @@ export function createServedModel(
 ): ServedModel {
   const voters = upTo(controllers)
   const combined = Object.fromEntries(upTo(combinedNodes).map((id) => [id, id]))
-  // A combined node loses its metadata with its disk. No command adds a voter, so only a static quorum can take it back.
+  // A combined node loses its metadata log with its disk, and no command can add it to the quorum again. So the quorum
+  // is static, and knows a voter by its number alone (`voterIdentity`).
   const ofNodes = combinedNodes > 0 && ({ grain: "voters", combined, voterIdentity: "number" } as const)
   const config: KraftClusterConfig = {
     ...rules.cluster,
@@ -209,6 +210,7 @@ function createServedTransactions(
 ): TransactionSetup {
   const logs: TransactionLogs = {
     ...replicaLogs(kafka, metadataInLog, exists),
+    // The state is no draft, so a log can be read without a copy.
     isPlain: true,
     append(draft: Draft<ServedState>, broker, partition, batch) {
       const value = appending(partition, batch[0] as TxnLogContent)
@@ -221,6 +223,7 @@ function createServedTransactions(
     },
   }
   return {
+    // The empty arguments are the partitions and the fault budgets, which a search knows in advance.
     ...createTransactionSetup({ ...rules, producers: [] }, logs, [], {}),
     checkOffsets,
     // `state.calls` has the transactional requests in progress: those of outside producers, and the coordinators'

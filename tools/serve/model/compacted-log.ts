@@ -27,8 +27,8 @@ export interface CleaningResult {
 export function findCleanableEnd(rules: CleanerRules, replica: Replica): number {
   const { log, highWatermark } = replica
   let firstUnstable = stableEndOf(replica)
-  // The last stable offset ends at the high watermark, but an old rule lets the cleaner pass that. So if no transaction
-  // is open below it, look for the first entry of a transaction above it.
+  // `stableEndOf` never exceeds the high watermark, but an old rule choice lets the cleaner go beyond that. So if no
+  // transaction is open below the high watermark, this looks for the first transactional entry above it.
   while (firstUnstable >= highWatermark && firstUnstable < log.length && !log[firstUnstable]?.content)
     firstUnstable += 1
   return cleanableEnd(rules, { highWatermark, firstUnstable })
@@ -57,6 +57,7 @@ export function applyCleaning(replica: Draft<Replica>, { end, batches, aborted }
   const index = transactionIndexOf(replica)
   const byLast = new Map(batches.map((batch) => [batch.last, batch]))
   const counts = new Map<string, number>()
+  // All gaps of one leader epoch share a placeholder. No entry has epoch −1, so the first batch replaces this one.
   let gap = gapEntry(-1)
   for (let last = end - 1; last >= logStart;) {
     const entry = log[last] as ReplicaLogEntry

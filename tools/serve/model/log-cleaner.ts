@@ -66,7 +66,8 @@ export function cleanLogs({ state, kraft }: ServedModel, partition: PartitionNam
 }
 
 /**
- * Replaces the entries below `end` with `kept`, which ends there. The log is then a new array, so its keys move along.
+ * Replaces the entries below `end` with `kept`, which ends there, and leaves a hole before it. The log is then another
+ * array, so the maps that have the log as their key are updated.
  */
 function replacePrefix(replica: Draft<Replica>, end: number, kept: readonly (ReplicaLogEntry | null)[]): void {
   const directory = directoryOf(replica)
@@ -96,6 +97,7 @@ function compact(leader: Draft<Replica>, compaction: Compaction): void {
 function cleanAlike(follower: Draft<Replica>, { log, logStart, epochs, leaderEpoch, highWatermark }: Replica): void {
   if (follower.leaderEpoch !== leaderEpoch || follower.log.length !== log.length) return
   if (follower.highWatermark !== highWatermark) return
+  // The follower already has this result if it shares the leader's first entry, or if nothing was compacted.
   if (follower.logStart === logStart && (logStart === 0 || follower.log[logStart] === log[logStart])) return
   follower.log = newSparseLog(logStart, log.slice(logStart))
   follower.logStart = logStart

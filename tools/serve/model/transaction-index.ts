@@ -33,6 +33,7 @@ export class TransactionIndex {
       this.#aborted.length = 0
       this.#end = 0
     }
+    // A cleaned log begins with a hole, which `findFirstKept` skips.
     if (this.#end === 0) this.#end = Math.min(findFirstKept(entries), highWatermark)
     while (this.#end < highWatermark) {
       const offset = this.#end
@@ -84,7 +85,10 @@ export function transactionIndexOf(replica: Replica): TransactionIndex {
 export const stableEndOf = (replica: Replica): number =>
   Math.max(replica.logStart, transactionIndexOf(replica).lastStableOffset)
 
-/** The brokers as a consumer with `read_committed` sees them. Its own client drops the aborted records. */
+/**
+ * A copy of the brokers' configuration in which fetches end at the last stable offset, for `read_committed`. It drops
+ * no aborted records, because a real consumer does that itself.
+ */
 export const withReadCommitted = (kafka: Kafka): Kafka => ({
   ...kafka,
   transactions: { internalTopics: {}, fetchEnd: stableEndOf, isDropped: () => false },

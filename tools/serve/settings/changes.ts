@@ -55,6 +55,7 @@ export function applyChanges(
     if (operation === "delete" || value === null) after.delete(name)
     else if (operation === "set") after.set(name, value)
     else {
+      // An append skips the items that the list has already. A subtract removes only the first occurrence of each item.
       const items = (before.get(name) ?? catalogue.get(name)?.fallback ?? "").split(",").filter(Boolean)
       const known = new Set(items)
       const given = new Set(value.replace(/,$/, "").split(","))

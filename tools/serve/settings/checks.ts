@@ -25,7 +25,10 @@ export function validateOverrides(
   return kind === "group" ? findGroupConflict(value) : undefined
 }
 
-/** For example, `group.consumer.min.session.timeout.ms` and its `max` bound `consumer.session.timeout.ms`. */
+/**
+ * The range that the brokers allow for a group's setting, as `MIN..MAX`. For example,
+ * `group.consumer.min.session.timeout.ms` and its `max` bound `consumer.session.timeout.ms`.
+ */
 function groupRange(settings: ServedSettings, name: string): string | undefined {
   const [least = "0", most] = ["min", "max"].map(
     (end) => settings.inherited(`group.${name.replace(/\.(num\.)?/, `.${end}.`)}`)?.value,
@@ -65,6 +68,7 @@ export function validateBrokerOverrides(
   overrides: SettingOverrides,
 ): string | undefined {
   for (const [name, value] of overrides) {
+    // `baseName` removes a prefix `listener.name.NAME.`. A name with that prefix may change even if the plain one may not.
     const setting = settings.catalogue("broker").get(baseName(name))
     if (setting === undefined) continue
     if (!setting.isDynamic && name === setting.name && !throttles.test(name))

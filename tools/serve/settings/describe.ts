@@ -83,7 +83,7 @@ export function describeBroker(
   })
 }
 
-/** Kafka's list begins with the setting's own name. */
+/** The values of a setting in their order of precedence. Kafka's list begins at the first value under the setting's own name. */
 function synonymsOf(settings: ServedSettings, name: string, broker: string): readonly SourcedValue[] {
   const all = settings.layers(name, broker)
   const first = all.findIndex((one) => one.name === name)

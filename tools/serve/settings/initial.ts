@@ -53,7 +53,8 @@ function testDefaults(
   )
   // One replica must be able to fail.
   const leavingOne = (minimum: number, replicas: number): number => Math.max(1, Math.min(minimum, replicas - 1))
-  // Older releases would wait for a second replica that a pasted replication factor of 1 rules out.
+  // With `asConfigured`, as in older releases, the minimum ISR is not capped at the replication factor. If the user has
+  // set a factor of 1, a minimum of 2 would then reject all writes with acks=all.
   const needsOne =
     rules.cluster.kafka.minInsyncReplicasLimit === "asConfigured" &&
     [...given].some(([name, value]) => name.endsWith(".replication.factor") && Number(value) === 1)
@@ -82,7 +83,8 @@ export function initialSettings(
   plan: Plan,
 ): { readonly settings: ServedSettings; readonly withoutEffect: readonly string[] } {
   const release = releaseOf(plan)
-  // A Compose file may leave a value to a variable.
+  // A Compose file may leave a value to a variable. Such a setting is dropped if it has no effect, so that it cannot
+  // fail validation.
   const usable = [...given].filter(([name, value]) => hasEffect(name) || !value.includes("$"))
   for (const [name, value] of usable) {
     const setting = loadCatalogue("broker", release).get(name) ?? loadTable("broker").find((one) => one.name === name)

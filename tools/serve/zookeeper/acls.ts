@@ -5,7 +5,10 @@ import { DecodeError } from "../../wire/decode-error.ts"
 
 const entriesMax = 1000
 
-/** Each `auth` entry of a request grows to so many entries. */
+/**
+ * The limit for one connection. It keeps ACLs small, because each `auth` entry of a request becomes one entry for each
+ * credential.
+ */
 const credentialsMax = 20
 const secretMax = 1000
 

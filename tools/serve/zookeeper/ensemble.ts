@@ -68,7 +68,10 @@ export class EnsembleHost extends ServerHost {
     for (const connection of this.connections) connection.deliver()
   }
 
-  /** Repeats a job of the leader. After a stall of this thread, the pings that have arrived are read first. */
+  /**
+   * Repeats a job of the leader. The job waits for one turn of the event loop. So after a stall of this thread, the
+   * pings that have arrived are read before any session expires.
+   */
   #onLeader(ms: number, job: (time: number) => void): void {
     this.clock.after(ms, () => {
       const time = performance.now()

@@ -47,6 +47,7 @@ const handlers: {
   delete: writeOne,
   setData: writeOne,
   setAcl: writeOne,
+  // A `check` is served only as a part of a multi.
   check: () => ({ error: "Unimplemented" }),
   multi: ({ parts }, caller) => writeAll(parts, caller),
   exists: readNode,
@@ -84,7 +85,7 @@ function checkSessionMoved(call: DecodedZooKeeperCall, { from, known }: Caller):
   if (call.op === "closeSession" || call.op === "auth") return undefined
   if (call.op === "multi" && call.parts.length === 0) return undefined
   const isWrite = call.op === "multi" || singleWrites.includes(call.op)
-  // The rejected write uses a zxid.
+  // In ZooKeeper, a rejected write uses up a zxid too, so an empty transaction is committed.
   if (isWrite) driver.write(known.session, [], Date.now())
   return isWrite || from.server === driver.leader ? { error: "SessionMoved" } : undefined
 }
@@ -109,6 +110,7 @@ function readNode(
   if (call.op === "exists" && call.path.includes("\0")) return { error: "BadArguments" }
   if (!call.path.startsWith("/")) return { error: "NoNode" }
   if (call.watch) checkWatchLimit(known, [call.path])
+  // This also sets the watch. The last argument collects data for the model's own clients, which is not needed here.
   const result = read(driver.state, from.server, from.name, call, {})
   const { tree } = driver.server(from.server)
   const node = tree.nodes[call.path]
@@ -122,6 +124,7 @@ function describeNode(node: Znode): ZooKeeperServerResponse {
   const stat = {
     ...counts,
     version: node.version,
+    // `cversion` counts the creations and deletions of children, and the deletions are `creates - numChildren`.
     cversion: 2 * node.creates - counts.numChildren,
     dataLength: bytes?.length ?? 0,
     czxid: toWire(node.czxid),
@@ -184,6 +187,7 @@ function javaHash(text: string): number {
  * sort.
  */
 function sortInHashOrder(names: readonly string[], parent: ZnodePath, { nodes }: DataTree): readonly string[] {
+  // A `HashSet` has a power of two of buckets, and is at most three quarters full. Within a bucket, the older child comes first.
   const buckets = Math.max(8, 2 ** Math.ceil(Math.log2(names.length / 0.75)))
   const created = (name: string): number => nodes[`${parent === "/" ? "" : parent}/${name}`]?.czxid ?? 0
   return names

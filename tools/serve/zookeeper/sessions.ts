@@ -11,7 +11,7 @@ import { fromWire } from "./zxids.ts"
 
 const sessionsMax = 10_000
 
-/** No session has this id. */
+/** No session has this id, so the model responds to it as to an expired one. */
 const unknownSession: SessionId = -1
 
 /** What the leader knows of a session, beside the model's tree. */
@@ -47,6 +47,7 @@ export class SessionTracker {
     const known = this.leases.get(fromWire(Number(asked.id)))
     const resumed = known?.password.equals(asked.password) ? known.id : unknownSession
     const response = driver.connect(owner, isNew ? null : resumed, fromWire(asked.lastZxid))
+    // Any other response of the model says that the session has expired.
     if (response?.kind !== "ConnectResponse") return response && "expired"
     // A server keeps one connection for each session.
     for (const other of owner.ensemble.connections)

@@ -22,7 +22,7 @@ export class ByteWriter {
     if (type === "int32") this.#bytes.writeInt32BE(value, at)
     else if (type === "int16") this.#bytes.writeInt16BE(value, at)
     else if (type === "int64") {
-      // The largest long is read as 2^63.
+      // The largest long was rounded up to 2^63 when it was read. Both halves are capped, so that it is written as it came.
       const high = Math.min(Math.floor(value / 2 ** 32), 2 ** 31 - 1)
       const low = Math.min(value - high * 2 ** 32, 2 ** 32 - 1)
       this.#bytes.writeInt32BE(high, at)
@@ -40,14 +40,14 @@ export class ByteWriter {
     return this
   }
 
-  /** A number of seven bits a byte, for which small numbers are short. */
+  /** Writes seven bits in each byte, the lowest first. The highest bit says that another byte follows. */
   varint(value: number): this {
     const at = this.#advance(1)
     this.#bytes[at] = value > 127 ? (value % 128) + 128 : value
     return value > 127 ? this.varint(Math.floor(value / 128)) : this
   }
 
-  /** The same for numbers that may be negative. */
+  /** A varint for a number that may be negative: 0, −1, 1, −2 … are written as 0, 1, 2, 3 … */
   zigzag(value: number): this {
     return this.varint(value < 0 ? -value * 2 - 1 : value * 2)
   }
@@ -71,7 +71,7 @@ export class ByteWriter {
     return this.#bytes.subarray(0, this.#length)
   }
 
-  /** Makes room, and returns the position before. */
+  /** Makes room for `count` bytes, and returns the position at which to write them. */
   #advance(count: number): number {
     if (this.#length + count > this.#bytes.length)
       this.#bytes = Buffer.concat([this.done()], 2 * this.#bytes.length + count)
@@ -143,7 +143,7 @@ export class ByteReader {
     return readAll(this.bytes(count), read)
   }
 
-  /** Returns the position before. */
+  /** Moves past `count` bytes, and returns the position at which they begin. */
   skip(count: number): number {
     if (count < 0) throw new DecodeError(`a length is ${count}`)
     if (count > this.left) throw new DecodeError(`expected ${bytesText(count)}, found ${this.left}`)

@@ -19,6 +19,7 @@ let shared: Promise<readonly [authority: Identity, serverKey: string]> | undefin
 export async function generateCertificate(hosts: readonly string[]): Promise<Record<"cert" | "key" | "ca", string>> {
   shared ??= Promise.all([newKey().then(newAuthority), newKey()])
   const [authority, key] = await shared
+  // In `subjectAltName`, type 7 is an IP address, and type 2 a DNS name.
   const extensions = [
     {
       name: "subjectAltName",
@@ -47,6 +48,7 @@ function certify(name: string, key: string, extensions: readonly object[], issue
   const signer = issuer ?? { certificate, key }
   const { n, e } = pki.privateKeyFromPem(key)
   certificate.publicKey = pki.setRsaPublicKey(n, e)
+  // The first byte keeps the serial number positive.
   certificate.serialNumber = `01${randomBytes(15).toString("hex")}`
   // The clock of a container may be behind.
   certificate.validity = { notBefore: new Date(Date.now() - dayMs), notAfter: new Date(Date.now() + 365 * dayMs) }

@@ -31,6 +31,7 @@ export class TimerClock {
         this.#onError(error)
       }
     }
+    // Node would fire at once for a delay above 2^31 − 1 milliseconds.
     const timer = setTimeout(fire, Math.min(Math.max(ms, 0), 2 ** 31 - 1))
     this.#timers.add(timer)
     if (this.#isStopped) cancel()

@@ -10,7 +10,7 @@ export function decodePart<Value>(part: string, read: () => Value): Value {
   }
 }
 
-/** The same for an error that was caught. */
+/** Puts the name of a part before the message of a caught `DecodeError`, and returns the error. Other errors stay as they are. */
 export function prefixError(part: string, error: unknown): unknown {
   if (error instanceof DecodeError) error.message = `${part}: ${error.message}`
   return error

@@ -37,6 +37,7 @@ export function dial(address: Address, { timeout, tls }: DialOptions): Promise<S
     }, timeout)
     const onError = (error: Error): void => giveUp(isConnected ? toTlsError(error) : toNetworkError(error))
     socket.on("error", onError)
+    // An error after the TCP connection has been made is one of the TLS handshake.
     socket.once("connect", () => {
       isConnected = true
     })

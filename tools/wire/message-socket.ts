@@ -148,6 +148,7 @@ function sizeOfMessage(bytes: Buffer, at: number, most: number): number {
   const length = bytes.readInt32BE(at)
   if (length >= 0 && length <= most) return 4 + length
   const start = bytes.toString("latin1", at, at + 4)
+  // A TLS record that carries an alert begins with these two bytes.
   const isTlsAlert = bytes.readUInt16BE(at) === 0x1503
   if (isTlsAlert) throw new ConnectionError("denied", "the server speaks TLS. Set security.protocol to SSL or SASL_SSL")
   const text = /^[ -~]{4}$/.test(start) ? ` (as text: ${JSON.stringify(start)})` : ""

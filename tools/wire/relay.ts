@@ -97,6 +97,7 @@ export async function startRelay({
 
   function join(client: Socket, server: Socket): void {
     const queue = new PausableQueue()
+    // An action waits while its connection is paused, and then while the whole relay is.
     const deliver = (action: () => void) => queue.run(() => relayQueue.run(action))
     const sockets = { client, server }
     const connection: RelayConnection = {

@@ -37,6 +37,7 @@ function scram(hash: ScramHash, passwords: Passwords): SaslStep {
   const keyOf = (password: string): Buffer =>
     cached(keys, password, () => saltedPassword(hash, password, { salt, iterations }))
   return (opening) => {
+    // The client's first message is `n,[a=AUTHZID],n=USER,r=NONCE`. The proofs cover `first`, which is the part from `n=USER` on.
     const [, actsAs, first, user = "", clientNonce] =
       /^n,(?:a=([^,]+))?,(n=([^,]+),r=([^,]+)(?:,.*)?)$/s.exec(opening) ?? []
     const valid = passwords.get(user.replaceAll("=2C", ",").replaceAll("=3D", "="))
@@ -44,6 +45,7 @@ function scram(hash: ScramHash, passwords: Passwords): SaslStep {
     const nonce = `${clientNonce}${randomBytes(18).toString("hex")}`
     const reply = `r=${nonce},s=${salt},i=${iterations}`
     const next: SaslStep = (closing) => {
+      // The client's final message is `c=BINDING,r=NONCE,p=PROOF`. The proofs cover `last`, which is the part before the proof.
       const [, last, echoed, proof] = /^(c=[^,]+,r=([^,]+)(?:,.*)?),p=([^,]+)$/s.exec(closing) ?? []
       const match = valid
         .map((password) => scramProofs(hash, keyOf(password), `${first},${reply},${last}`))

@@ -63,8 +63,10 @@ function scram(hash: ScramHash, { username, password }: Credentials): SaslClient
     const key = cached(keys, `${challenge.iterations} ${challenge.salt}`, () =>
       saltedPassword(hash, password, challenge),
     )
+    // `biws` is the header `n,,` in base64, which says that there is no channel binding.
     const last = `c=biws,r=${challenge.nonce}`
     const proofs = scramProofs(hash, key, `${first},${reply},${last}`)
+    // The server replies with `e=` and an error, or with `v=` and its own proof.
     const [verdict = ""] = (await say(`${last},p=${proofs.client}`)).split(",")
     if (verdict.startsWith("e=")) throw wrongPassword()
     if (verdict !== `v=${proofs.server}`)

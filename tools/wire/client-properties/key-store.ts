@@ -21,13 +21,17 @@ export function detectFormat(bytes: Buffer): StoreFormat | undefined {
   if (start === "feedfeed") return "JKS"
   if (start === "cececece") return "JCEKS"
   if (bytes.includes("-----BEGIN ")) return "PEM"
+  // PKCS12 is encoded in DER, whose outer sequence begins with the byte 0x30.
   return start.startsWith("30") ? "PKCS12" : undefined
 }
 
 /** Each throws if the store is damaged, or if its password is wrong. */
 export const storeReaders = { PEM: readPem, JKS: readJks, PKCS12: readPkcs12 } as const
 
-/** In a properties file, the lines of PEM are joined. So they are broken again. */
+/**
+ * PEM in a properties file has lost its line breaks, so each block is wrapped again. A key with a `Proc-Type` header is
+ * kept as it is.
+ */
 function readPem(bytes: Buffer): KeyStore {
   const blocks = [...bytes.toString("latin1").matchAll(/-----BEGIN ([A-Z ]+)-----(.*?)-----END \1-----/gs)]
   const labelled = (label: string): readonly string[] =>
@@ -49,7 +53,7 @@ const keyFrom = (pkcs8: Buffer): KeyObject => createPrivateKey({ key: pkcs8, for
 
 const encodeDer = (value: forge.asn1.Asn1): Buffer => Buffer.from(forge.asn1.toDer(value).getBytes(), "latin1")
 
-/** Node reads no PKCS12 without a key, and none with the old ciphers of Java 8. */
+/** Uses node-forge, because Node cannot read a PKCS12 store without a key, nor one with the old ciphers of Java 8. */
 function readPkcs12(bytes: Buffer, password = ""): KeyStore {
   const { asn1, pkcs12, pki } = forge
   const store = pkcs12.pkcs12FromAsn1(asn1.fromDer(bytes.toString("latin1")), false, password)
@@ -66,6 +70,8 @@ function readPkcs12(bytes: Buffer, password = ""): KeyStore {
 
 /** Java's own format. Its certificates are not encrypted. */
 function readJks(bytes: Buffer): KeyStore {
+  // The first eight bytes are the magic number and the version. Each entry is a key with its chain (tag 1), or one
+  // trusted certificate.
   const from = new ByteReader(bytes.subarray(8))
   const field = (length: "int16" | "int32"): Buffer => from.bytes(from.number(length))
   const certificates: X509Certificate[] = []
@@ -87,6 +93,7 @@ function readJks(bytes: Buffer): KeyStore {
 function decryptJksKey(info: Buffer, password: string): Buffer {
   const [, octets] = forge.asn1.fromDer(info.toString("latin1")).value as readonly forge.asn1.Asn1[]
   const data = Buffer.from(String(octets?.value), "latin1")
+  // Java hashes the password as big-endian UTF-16.
   const secret = Buffer.from(password, "utf16le").swap16()
   let digest: Buffer = data.subarray(0, 20)
   const plain = data.subarray(20, -20).map((byte, at) => {

@@ -19,7 +19,10 @@ interface Entry {
 /** Only librdkafka has these keys, and in its files a backslash is no escape. */
 const verbatim = /^(sasl\.(?:username|password)|ssl\.(?:ca|certificate|key)\.location)\s*=(.*)$/
 
-/** A line that was broken by mistake may be part of a secret. So only this is shown as a key. */
+/**
+ * A line that was broken by mistake may begin with a part of a secret. So messages name a key only if it looks like a
+ * usual one.
+ */
 const usualKey = /^(acks|retries|debug|[a-z]+(\.[a-z]+\d?)+)$/
 
 const variableOf = (key: string): string => `KAFKA_${key.toUpperCase().replaceAll(".", "_")}`
@@ -38,7 +41,7 @@ export class ClientSettings {
     this.#environment = environment
   }
 
-  /** The value, also if it is empty. */
+  /** The value of a key, even if it is empty. `get` treats an empty value as absent. Both mark the key as used. */
   written(key: string): string | undefined {
     this.#used.add(key)
     const value = this.#entries.get(key)?.value ?? this.#environment[variableOf(key)]

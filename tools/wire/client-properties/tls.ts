@@ -81,7 +81,7 @@ const convert = "keytool -importkeystore -srckeystore FILE -destkeystore store.p
 function readStore(name: string, settings: ClientSettings): KeyStore {
   const bytes = name.endsWith(".location") ? readLocation(name, settings) : Buffer.from(settings.get(name) ?? "")
   const family = /^ssl\.(trust|key)store/.exec(name)?.[0]
-  // The type counts as used, although the content decides.
+  // The content decides the format. The type is read only to mark it as used, so that no note reports it.
   if (family !== undefined) settings.get(`${family}.type`)
   const format = detectFormat(bytes)
   if (format === undefined || format === "JCEKS")

@@ -25,7 +25,8 @@ export async function bootstrap(
   maxVersion?: number,
 ): Promise<BootstrapResult> {
   const connection = await KafkaConnection.open(address, options)
-  // It names no topic, so it creates none. In version 0, an empty list means all topics.
+  // The request names no topic, so it creates none. Null asks for all topics, and an empty list for none. Version 0 has
+  // no null, and its empty list asks for all.
   const topics = options.listsTopics && connection.versionOf("Metadata") !== 0 ? null : []
   const metadata = await connection.call("Metadata", { topics }, { maxVersion })
   if (typeof metadata !== "string" && metadata.brokers.length > 0) return { address, connection, metadata }

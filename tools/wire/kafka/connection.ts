@@ -102,6 +102,7 @@ export class KafkaConnection {
 
   /** The highest version that both sides know. */
   versionOf(api: Api, maxVersion = Number.POSITIVE_INFINITY): number | undefined {
+    // Without a common version, the range is empty.
     const [first, last] = commonVersions(this.offered, api) ?? [0, -1]
     const version = Math.min(last, maxVersion)
     return version >= first ? version : undefined

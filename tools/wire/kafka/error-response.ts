@@ -62,7 +62,10 @@ export function buildErrorResponse(
         mirror(itemFields(list), itemFields(askedList), isRecord(item) ? item : { [id]: item }),
       )
     }
+    // A level is the innermost if no level below it has taken the error. The top level of Fetch and Metadata never
+    // counts as that, because it carries only the errors of `isTopLevelError`.
     const isInnermost = places === before && !(asked === request && (api === "Fetch" || api === "Metadata"))
+    // Some responses have another name than their request for an identifying field.
     const known: MessageStruct = { partitionIndex: asked.partition, topicName: asked.name, ...asked }
     for (const [name] of present(fields))
       if (holdsError.test(name) && (isInnermost || isTopLevelError(api, errorName(code)))) {

@@ -30,6 +30,7 @@ export async function checkTopicVisibility(connection: KafkaConnection): Promise
       hasAuthorizer: true,
       gap: `this user may not read the ACLs, which may hide topics. It needs ${describeAll}`,
     }
+  // For a prefixed ACL, a random suffix gives a name that its prefix matches.
   const names = response.resources
     .filter(({ resourceName }) => resourceName !== "*")
     .map(({ resourceName, patternType }) => resourceName + (patternType === aclCodes.patterns.prefixed ? unused : ""))

@@ -16,6 +16,7 @@ export async function logIn(
 ): Promise<number> {
   const newest = commonVersions(offered, "SaslHandshake")?.[1]
   if (newest === undefined) throw noSasl()
+  // The version of SaslAuthenticate, or undefined if the tokens must be bare.
   const version = newest === 0 ? undefined : commonVersions(offered, "SaslAuthenticate")?.[1]
   const { mechanism } = sasl
   checkHandshake(await channel.ask("SaslHandshake", version === undefined ? 0 : 1, { mechanism }, timeout), mechanism)

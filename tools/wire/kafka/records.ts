@@ -41,6 +41,7 @@ export function readBatches(bytes: Buffer | null): readonly WireBatch[] {
 
 /** The magic is the fifth byte in each format. */
 function readBatch(offset: number, entry: Buffer, budget: DecodeBudget): WireBatch {
+  // The batch's own object counts against the budget, beside its records.
   budget.takeEntries(2)
   const magic = new ByteReader(entry).bytes(5).readInt8(4)
   if (magic < 0 || magic > 2) throw new DecodeError(`no format has the magic ${magic}`)
@@ -55,6 +56,7 @@ export function withoutAborted(
   batches: readonly WireBatch[],
   aborted: readonly { readonly producerId: bigint; readonly firstOffset: number }[],
 ): readonly WireBatch[] {
+  // The earliest transaction comes last, so that `pop` takes it once a batch has reached its first offset.
   const waiting = aborted.toSorted((a, b) => b.firstOffset - a.firstOffset)
   const aborting = new Set<bigint | undefined>()
   return batches.filter(({ producer, lastOffset, kind }) => {

@@ -28,6 +28,7 @@ export function readRequest(message: Buffer): ReceivedRequest & { readonly clien
   const api = apisByKey.get(key)
   if (api === undefined)
     throw new DecodeError(`the API with key ${key} is not served (see "What is missing" in docs/reference/serve.md)`)
+  // A null client id has the length −1, and is read as empty.
   const clientId = from.utf8(Math.max(from.number("int16"), 0))
   if (version < 0 || version > apis[api].versions[1]) {
     // A client learns the versions from the refusal of this request.
@@ -41,8 +42,11 @@ export function readRequest(message: Buffer): ReceivedRequest & { readonly clien
 
 /** Writes the length, the id, and what `readResponse` reads. */
 export function writeResponse({ api, version, id }: Omit<ReceivedRequest, "request">, response: MessageStruct): Buffer {
+  // The response to ApiVersions has no tags in its header, and its refusal has version 0, so that every client can read
+  // it (KIP-511).
   const isHandshake = api === "ApiVersions"
   const encoding = encodingOf(api, isHandshake && response.errorCode === errorCode("UNSUPPORTED_VERSION") ? 0 : version)
+  // The 0 is a placeholder for the length.
   const to = new ByteWriter().number("int32", 0).number("int32", id)
   if (!isHandshake) writeStruct(to, headerTags, {}, encoding)
   writeStruct(to, apis[api].response, response, encoding)

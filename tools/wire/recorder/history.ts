@@ -27,6 +27,7 @@ export class HistoryRecorder {
     this.describe({})
   }
 
+  /** Whether the clients should stop their work. */
   get isLong(): boolean {
     return this.#size > limits.work
   }

@@ -55,6 +55,7 @@ export class ZooKeeperClient {
     const id = formatAddress(address)
     if (this.#session !== undefined) {
       const result = await this.#session.connect(address.port, address.host)
+      // The result is `connected`, `expired`, or undefined if the server did not take the session.
       if (result === "expired") this.#session = undefined
       if (result !== undefined) this.#history.event(this.#process, result, { server: id })
       return
@@ -76,7 +77,10 @@ export class ZooKeeperClient {
     })
   }
 
-  /** A read without a response failed. A write without one may have happened. */
+  /**
+   * Sends an operation, and records it. Without a response, a read counts as `fail`, and a write as `info`, because it
+   * may have happened.
+   */
   run(operation: ZooKeeperWireOperation): Promise<RecordedOutcome<SessionCallSuccess>> {
     const { f, ...request } = operation
     this.#requests += 1

@@ -32,6 +32,7 @@ export interface ZooKeeperConnectionListener {
   readonly onClose?: () => void
 }
 
+/** The types of watch events, indexed by their numbers on the wire. */
 export const eventNames = ["None", "NodeCreated", "NodeDeleted", "NodeDataChanged", "NodeChildrenChanged"]
 
 /** A request that has no response yet. The handshake has no id. */
@@ -58,7 +59,7 @@ export class ZooKeeperConnection {
     this.#timeLimit = timeLimit
   }
 
-  /** The timeout holds for each response too. */
+  /** The timeout of `options` limits the connecting, and then the wait for each response. */
   static async open(
     address: Address,
     options: DialOptions,
@@ -85,6 +86,7 @@ export class ZooKeeperConnection {
     { id, password, timeout }: SessionCredentials,
     lastZxid = 0,
   ): Promise<SessionCredentials | "expired"> {
+    // A ConnectRequest begins with the protocol version, 0, and ends with the flag that allows a read-only server.
     const request = new JuteWriter().int(0).long(lastZxid).int(timeout).bigint(id).buffer(password).bool(false)
     const granted = await this.#exchange({}, request.done(), readConnectResponse)
     if (granted.timeout <= 0) {

@@ -15,7 +15,7 @@ import { readResponse, readStatus, type ZooKeeperWireResult } from "./responses.
 
 /** A request as bytes, and how to read its response. */
 export interface ZooKeeperWireRequest {
-  /** Most requests have none of their own, and are numbered. */
+  /** The xid, if it is fixed, as that of a ping. The connection numbers all other requests. */
   readonly id?: number
   readonly type: number
   readonly body: Buffer
@@ -68,10 +68,12 @@ function writeFields(
         writeFields(to.int(opcodes[opcodeOf(part, forms)]).bool(false).int(-1), part, forms)
       return to.int(-1).bool(true).int(-1)
     case "create":
+      // The ACL is a list of one entry, which allows anyone everything. In the flags, 1 means ephemeral and 2 sequential.
       to.text(operation.path).text(operation.value).int(1).int(allPermissions).text("world").text("anyone")
       return to.int((operation.ephemeral ? 1 : 0) + (operation.sequential ? 2 : 0))
     case "set":
       to.text(operation.path).text(operation.value)
+      // Version −1 matches any version.
       return to.int(operation.version ?? -1)
     case "delete":
     case "check":

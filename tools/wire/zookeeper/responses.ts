@@ -153,6 +153,7 @@ function readMulti(from: JuteReader, { operations }: MultiOperation): ZooKeeperW
     else results.push(readResult(from, opcode))
   }
   if (failures.length === 0) return { results }
+  // The parts before the one that failed report `Ok`, and those after it `RuntimeInconsistency`.
   const cause = failures.find((name) => name !== "Ok" && name !== "RuntimeInconsistency")
   return { error: cause ?? "RuntimeInconsistency", errors: failures }
 }

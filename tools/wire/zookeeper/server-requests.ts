@@ -42,6 +42,7 @@ const onPath =
 
 const version = (from: JuteReader): { version: number } => ({ version: from.int() })
 const watch = (from: JuteReader): { watch: boolean } => ({ watch: from.bool() })
+/** The mode of addWatch, the watcher type of checkWatches and removeWatches, or the unused type of auth. */
 const kind = (from: JuteReader): { kind: number } => ({ kind: from.int() })
 const create = onPath("create", (from) => ({ bytes: readData(from), acl: readAcl(from), flags: from.int() }))
 

@@ -62,6 +62,7 @@ export function writeResponse(
   call: DecodedZooKeeperCall | undefined,
   response: ZooKeeperServerResponse,
 ): Buffer {
+  // The header ends with an error code. That of a multi is 0 even if it failed, because its parts carry the errors.
   const to = new JuteWriter().int(id).long(zxid)
   if (call?.op === "multi" && response.parts) writeMulti(to.int(0), call.parts, response)
   else if (call && !response.error) writeFields(to.int(0), call.opcode, response)
@@ -94,7 +95,9 @@ export function writeConnectResponse(
   return (hasReadOnly ? to.bool(false) : to).done()
 }
 
+/** The state of the connection that each event reports (`KeeperState.SyncConnected`). */
 const syncConnected = 3
 
+/** A watch event. Its header has a fixed id, the zxid −1 and no error. */
 export const writeEvent = (type: string, path: string): Buffer =>
   new JuteWriter().int(ids.event).long(-1).int(0).int(eventNames.indexOf(type)).int(syncConnected).text(path).done()

@@ -81,7 +81,7 @@ export class ZooKeeperWireSession {
   /** Opens the session at a server, or moves it there. Undefined if the server does not respond, or knows less than the session. */
   async connect(port: number, host = "127.0.0.1"): Promise<"connected" | "expired" | undefined> {
     this.drop()
-    // ZooKeeper's own client leaves a silent server after this time too.
+    // ZooKeeper's own client also leaves a silent server after two thirds of the session timeout.
     const options = { timeout: (this.#credentials.timeout * 2) / 3, tls: this.#options.tls }
     const connection: ZooKeeperConnection | ConnectionError = await ZooKeeperConnection.open({ host, port }, options, {
       onWatch: (event) => {

@@ -20,6 +20,7 @@ const readWith =
   (unpack: (bytes: Buffer, options: { readonly maxOutputLength: number }) => Buffer): Codec["read"] =>
   (bytes, budget) => {
     try {
+      // zlib rejects a limit of 0, so the limit is one byte higher, and `keep` checks the exact size.
       return budget.keep(unpack(bytes, { maxOutputLength: budget.left + 1 }))
     } catch (error) {
       const { code, message } = error as NodeJS.ErrnoException

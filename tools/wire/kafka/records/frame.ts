@@ -7,6 +7,7 @@ import { DecodeError } from "../../decode-error.ts"
 import type { WireBatch } from "./batch.ts"
 import { codeOf } from "./compression.ts"
 
+/** The bit of the attributes that marks LogAppendTime. The three bits below it are the code of the compression. */
 export const appendTime = 8
 
 /** The bits of the attributes that all formats share. */

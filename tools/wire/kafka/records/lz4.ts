@@ -35,7 +35,10 @@ function readLength(from: ByteReader, start: number): number {
   return length
 }
 
-/** Literals and copies take turns, and a literal comes last. */
+/**
+ * Literals and copies take turns, and a literal comes last. A token has the literal's length in its upper four bits,
+ * and the copy's length minus 4 in its lower four.
+ */
 function readBlock(from: ByteReader, to: DecompressionBuffer): void {
   while (from.left > 0) {
     const token = from.littleEndian(1)

@@ -43,6 +43,7 @@ const lengthMin = 14
 
 /** The size of the batch that begins at a position, or 0 if it is cut off (ByteBufferLogInputStream.nextBatchSize). */
 function sizeAt(bytes: Buffer, start: number): number | "CORRUPT_MESSAGE" {
+  // The length of a batch counts the bytes from its leader epoch on, so `at.leaderEpoch` is the size of what comes before.
   if (bytes.length < start + at.leaderEpoch) return 0
   const length = bytes.readInt32BE(start + at.length)
   if (length < lengthMin || (bytes[start + at.magic] ?? 0) > 2) return "CORRUPT_MESSAGE"
@@ -58,6 +59,7 @@ export function readSingleBatch(
   if (typeof size === "string") return size
   if (size < at.records || bytes[at.magic] !== 2) return "INVALID_RECORD"
   const attributes = bytes.readInt16BE(at.attributes)
+  // The lowest three bits of the attributes are the code of the compression.
   if (!takesZstd && (attributes & 7) === codeOf("zstd")) return "UNSUPPORTED_COMPRESSION_TYPE"
   const next = sizeAt(bytes, size)
   if (next !== 0) return typeof next === "string" ? next : "INVALID_RECORD"
@@ -110,6 +112,7 @@ const hasWrongTime = "The timestamp does not fit the topic's message.timestamp s
 /** Checks a batch and each of its records without copying them (UnifiedLog.analyzeAndValidateRecords, LogValidator). */
 export function inspectBatch(batch: ProducedBatch, constraints: BatchConstraints): AcceptedBatch | BatchRejection {
   const { bytes, count, kind, producer } = batch
+  // The first eight bytes are the batch's offset, which a producer must leave at 0.
   if (bytes.readInt32BE(0) !== 0 || bytes.readInt32BE(4) !== 0) return invalid
   if (bytes.length > constraints.bytesMax) return { error: "MESSAGE_TOO_LARGE" }
   if (crc32c(bytes.subarray(at.attributes)) !== bytes.readUInt32BE(at.crc)) return { error: "CORRUPT_MESSAGE" }
@@ -130,6 +133,8 @@ function inspectRecords(
   const attributes = bytes.readInt16BE(at.attributes)
   const claimsAppendTime = timestampTypeIn(attributes) === "append"
   const baseTime = Number(bytes.readBigInt64BE(claimsAppendTime ? at.maxTimestamp : at.firstTimestamp))
+  // A timestamp must lie within the topic's limits. Where no limit applies, it is wrong only if the producer claims
+  // LogAppendTime.
   const isWrong = (time: number): boolean =>
     times && time !== -1 ? time < times[0] || time > times[1] : claimsAppendTime
   const from = new ByteReader(

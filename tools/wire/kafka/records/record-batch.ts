@@ -53,6 +53,7 @@ function writeRecords(batch: WireBatch, firstTimestamp: number): Buffer {
 
 /** Writes a batch with magic 2. */
 export function writeRecordBatch(batch: WireBatch): Buffer {
+  // A batch with a delete horizon stores it in place of the first timestamp (KIP-534).
   const firstTimestamp = batch.deleteHorizon ?? batch.records[0]?.timestamp ?? -1
   const body = new ByteWriter()
     .number("int16", attributesOf(batch) | kindBits[batch.kind] | (batch.deleteHorizon === undefined ? 0 : hasHorizon))

@@ -29,7 +29,11 @@ export function writeSnappy(bytes: Buffer): Buffer {
   return to.done()
 }
 
-/** The lowest two bits of a tag say whether a literal or a copy follows. The other six hold a length. */
+/**
+ * The lowest two bits of a tag give the type, and the other six a size. Type 0 is a literal, and a size from 60 on
+ * means that its length follows in 1 to 4 bytes. Type 1 is a short copy, whose size holds three bits of the distance
+ * and three of the length. Types 2 and 3 are copies with a distance of two and four bytes.
+ */
 function readElement(from: ByteReader, to: DecompressionBuffer): void {
   const tag = from.littleEndian(1)
   const type = tag & 3

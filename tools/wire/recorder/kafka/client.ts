@@ -74,6 +74,7 @@ export class KafkaClient {
       error,
     })
     const options = { timeout: call.timeout, maxVersion: call.maxVersion ?? namedVersions[call.api] }
+    // A write with acks=0 gets no response, so its outcome is unknown once it has left.
     if (call.seen.acks === "0")
       return connection.sendOnly(call.api, call.request, options) ? { type: "info" } : failure("BROKER_NOT_AVAILABLE")
     const response = await connection.call(call.api, call.request, options)

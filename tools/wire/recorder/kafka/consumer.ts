@@ -61,6 +61,7 @@ export class RecordingConsumer {
         const response = await this.#router.atLeader(partition, (leader) => client.send(leader, ask))
         if (response.type !== "ok") return response
         if (response.records.length > 0) polled[partition] = response.records.slice(0, limit)
+        // The next position is the offset of the first record beyond the limit, or else the end of what was fetched.
         positions.set(partition, response.records[limit]?.[0] ?? response.next)
       }
       this.#positions = positions

@@ -20,7 +20,7 @@ export class KafkaRouter {
     this.#brokers = brokers
   }
 
-  /** Each broker in turn. */
+  /** Each call returns the next broker in turn. */
   anyBroker(): number {
     this.#turn += 1
     return this.#brokers[this.#turn % this.#brokers.length] ?? -1

@@ -56,5 +56,8 @@ export function selectRules(systems: readonly LiveSystem[], features?: readonly 
     .flatMap(({ system, name, rules }) => Object.values(rules).map((rule) => ({ system, feature: name, ...rule })))
 }
 
-/** The name of the rule in the id of a divergence. */
+/**
+ * The name of the rule in the id of a divergence. The id of a request without a response has a suffix, as in
+ * `requests-are-answered/Fetch`.
+ */
 export const parseRuleName = (id: string): string => id.replace(/\/[\w-]+$/, "")

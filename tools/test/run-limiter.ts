@@ -10,12 +10,15 @@ export class RunLimiter {
     this.#most = most
   }
 
-  /** The server has refused a connection. */
+  /**
+   * Called when the server has refused a connection. From then on, at most half of the runs that are active now may run
+   * at once.
+   */
   halve(): void {
     this.#most = Math.max(1, Math.min(this.#most, Math.floor(this.#running / 2)))
   }
 
-  /** A client that is made when its turn has come. */
+  /** Returns a client at once, whose requests wait until the run's turn has come. Only then does `make` create the real one. */
   queue(make: () => TestRunClient, isOver: () => boolean): TestRunClient {
     let client: TestRunClient | undefined
     const turn = new Promise<void>((resolve) => this.#waiting.push(resolve))

@@ -79,10 +79,11 @@ export interface TestRunClient {
 export interface TestedServer<Offer = unknown> {
   /** Describes the server, such as "3 brokers". */
   readonly about: string
+  /** What the server supports, such as its API versions. The strict model reads it. */
   readonly offer: Offer
   /** The setting or the ACL that keeps the test from a whole feature. */
   blockers?(feature: string): string | undefined
-  /** The same for a feature that the clients of the second phase would use. */
+  /** The setting or the ACL that keeps the clients of the second phase from using a feature. */
   concurrentBlockers?(feature: string): string | undefined
   /** How the test has adapted to the server. */
   notes?(): readonly string[]

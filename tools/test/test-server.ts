@@ -93,6 +93,7 @@ export async function testServer(url: string, options: TestOptions = {}, attempt
   }
   concurrent.end(leftovers, attempt)
 
+  // The divergences reach the report as the findings of `decideTest`. A replay demands no feature, so it passes none as wanted.
   const { divergences, ...phases } = results
   const blocked = [...campaign.blocked].map((id) => ({ kind: "blocked", says: `the case ${id} did not run in full` }))
   return {

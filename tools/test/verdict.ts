@@ -24,6 +24,8 @@ export function decideTest(
   const hasChecked = features.some(({ rules }) => rules.some(({ checks }) => checks > 0))
   const stop: readonly ReportedDoubt[] =
     stoppedBy === undefined || stoppedBy === "budget" ? [] : [{ kind: "stopped", says: stops[stoppedBy] }]
+  // `search` says that Quorate has chosen the requests, so a finding beyond the guarantees is tolerated. Known
+  // divergences are accepted like known bugs.
   return decide({
     faults: "search",
     findings: divergences.map(toFinding),
@@ -34,7 +36,7 @@ export function decideTest(
   })
 }
 
-/** Its id is the line that accepts it in the file of `--known`. */
+/** `accept` is the line with which the file of `--known` accepts the finding, which is its id. */
 function toFinding(divergence: Divergence): TestFinding & { readonly accept: string } {
   const { id, rule, lines, expected } = divergence
   const { request, answer } = lines.at(-1) ?? { request: id, answer: "nothing" }
@@ -42,6 +44,7 @@ function toFinding(divergence: Divergence): TestFinding & { readonly accept: str
   return { property: rule.name, says, cause: causeOf(divergence), accept: id, ...divergence }
 }
 
+/** The cause decides whether a finding fails the test. Only `within-guarantee` does, and the other two are tolerated. */
 function causeOf({ id, rule, isKnown }: Divergence): Cause {
   if (isKnown) return { kind: "known-bug", id }
   if (rule.kind === "guarantee") return { kind: "within-guarantee" }

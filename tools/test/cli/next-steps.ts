@@ -7,6 +7,7 @@ import { listDivergences } from "../verdict.ts"
 
 type Names = readonly (keyof TestArguments)[]
 
+/** The user's options that a suggested command keeps: those needed to connect, and those needed to repeat the whole test. */
 const toConnect: Names = ["command-config", "allow-advertised", "allow-shared", "timeout"]
 /** The command of `--fault` is left out, because it may hold a secret. */
 const toRepeat: Names = [...toConnect, "feature", "seed", "runs", "budget", "parallel", "known", "replay"]

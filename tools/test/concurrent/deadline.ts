@@ -39,6 +39,7 @@ export class PhaseDeadline {
       const [what, last] = first
       return `${what} (${last})`
     } finally {
+      // The race cancels nothing, so this ends the watch, and the retries of a stage that is still running.
       this.#hasRun = true
     }
   }

@@ -30,6 +30,8 @@ export function pairOperations<L extends RecordedLine>(lines: readonly L[]): rea
     const { open, latest } = process
     if (line.type === "event") return [{ request: line, answer: line, wasPipelined: false, previous: latest }]
     if (line.type === "invoke") open.set(line.op, { request: line, wasPipelined: open.size > 0 })
+    // `op` numbers the requests of a client that has several in flight. A client with one at a time has none, so its
+    // key is undefined.
     const sent = open.get(line.op)
     if (sent === undefined || line.type === "invoke") return []
     open.delete(line.op)

@@ -96,7 +96,7 @@ export class WorkloadRunner {
 
     let isOver = false
     const working = workload.work(() => isOver || shouldStop() || this.#history.isLong)
-    // The error of a client is thrown below.
+    // This only prevents an unhandled rejection. `#finish` awaits `working`, and throws a client's error.
     working.catch(() => {})
     await (fault === undefined ? this.#letWork(isTimeToRead) : this.#injectFaults(fault)).finally(() => {
       isOver = true

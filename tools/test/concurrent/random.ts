@@ -16,6 +16,8 @@ export function pick<Item>(items: readonly Item[], generated: number): Item {
 
 /** Generates steps without end, a few at a time. */
 export function* generateForever<Step>(steps: fc.Arbitrary<Step>, seed: number): Generator<Step> {
+  // The large factor keeps the rounds of neighbouring seeds apart. With `unbiased`, fast-check does not favour small
+  // and extreme values.
   for (let round = 0; ; round += 1)
     yield* fc.sample(steps, { seed: Math.imul(seed, 1_000_003) + round, numRuns: 50, unbiased: true })
 }

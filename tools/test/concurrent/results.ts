@@ -101,7 +101,8 @@ function checkHistory(lines: readonly string[], isLate: () => boolean): HistoryR
     const report = checkResponses(historyOf(lines), {
       shouldStop: () => isLate() && process.cpuUsage(start).user > microseconds,
     })
-    // The phase knows by itself if it did not get to its final reads.
+    // The checker is undecided if it was stopped (`stoppedAt`), or if the history is damaged or unfinished (`isDoubt`).
+    // In the second case its report is kept, because the caller reports that reason itself.
     return report.verdict === "undecided" &&
       (report.stoppedAt !== undefined || !report.leftOut.some(({ isDoubt }) => isDoubt))
       ? "the history check is undecided. Record the history, and run quorate judge on it"
@@ -125,9 +126,10 @@ function describeViolation(
   { property, operation, matters, allowed }: HistoryViolation,
   { rules }: LiveProperties,
 ): readonly Found[] {
-  // The one consumer with final polls follows a final fetch. If it stops early, it has skipped the rest.
+  // The test has no rule `consumers-reach-the-end`. Its only consumer with final polls starts after a final fetch has
+  // shown all records, so if it stops early, it has skipped the rest.
   const name = property === "consumers-reach-the-end" ? "polls-skip-nothing" : property
-  // The last rule is the widest.
+  // A violation without a rule of its own goes to the last rule. For ZooKeeper, that is the most general one.
   const rule = rules[name] ?? Object.values(rules).at(-1)
   const before = matters.filter(({ lines }) => lines[0] !== operation.lines[0])
   const lineOf = ({ process, request, answer }: ToldOperation) => ({

@@ -19,7 +19,7 @@ export interface WorkloadContext {
   note(text: string): void
 }
 
-/** Clients that work on a server at once. `Server.close` removes all that they create. */
+/** Clients that work on a server at once. `TestedServer.close` removes all that they create. */
 export interface ConcurrentWorkload {
   /** Creates topics or nodes, and puts their settings into the header of the history. */
   prepare(deadline: PhaseDeadline): Promise<void>

@@ -16,7 +16,7 @@ import type { Divergence, TestReport } from "../report.ts"
 import { listDivergences } from "../verdict.ts"
 import { caseSchema, idSchema } from "./schemas.ts"
 
-/** The report of a server that violates every rule is smaller. */
+/** The limit for a file of cases. Even the report of a server that violates every rule is smaller. */
 export const bytesMax = 4 * 1024 * 1024
 
 /** The divergences of a test as YAML. The requests stand in comments, because only the calls are read again. */
@@ -49,7 +49,7 @@ function formatCase(
   ]
 }
 
-/** YAML forbids a few more characters than a terminal obeys. */
+/** Makes a text safe for a YAML comment. Beside control characters, YAML forbids lone surrogates and these three code points. */
 const comment = (text: string): string =>
   escapeControlCharacters(text).replaceAll(/[\p{Cs}\ufeff\ufffe\uffff]/gu, "\ufffd")
 

@@ -5,7 +5,7 @@ import type { LiveSystem } from "../catalog.ts"
 import { bytesMax, readEntries } from "./cases.ts"
 import { validateId } from "./schemas.ts"
 
-/** A file that is wrong all over is not worth the time to look for what each name may have meant. */
+/** The search for problems stops here, because looking for a similar name for each wrong id takes time. */
 const maxProblems = 20
 
 /**

@@ -63,9 +63,12 @@ function validateCall(
     ]
   const keys = ["command", "age", ...Object.keys(command.takes)]
   const extra = Object.keys(call).filter((key) => !keys.includes(key))
+  // `takes` has a fast-check arbitrary for each argument, and `canShrinkWithoutContext` says whether it could have
+  // generated a value.
   const wrong = Object.entries(command.takes).flatMap(([key, values]) =>
     values.canShrinkWithoutContext(call[key]) ? [] : [key],
   )
+  // If each argument is valid but the whole call is not, only its age can be wrong.
   if (extra.length + wrong.length === 0 && !callArbitrary(call.command, command).canShrinkWithoutContext(call))
     wrong.push("age")
   return [

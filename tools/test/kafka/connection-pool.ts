@@ -64,6 +64,7 @@ export class ConnectionPool {
     if (loginAge >= 1)
       return new BlockedError("the SASL session expired while the request was in flight (connections.max.reauth.ms)")
     const { settings } = this.#brokers.constraints
+    // A hidden setting would be blamed for every closed connection, so it is not blamed for one that was idle only briefly.
     if (settings.areHidden && idleTime < 500) return undefined
     return settings.blame(
       "connections.max.idle.ms",

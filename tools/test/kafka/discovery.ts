@@ -29,6 +29,7 @@ export async function discoverCluster(
 ): Promise<DiscoveredCluster> {
   const greetings = await Promise.all(given.map((address) => probeBroker(address, connectOptions)))
   requireOneCluster(greetings)
+  // `gap` is set if ACLs may hide topics from this user, and says why.
   const [{ connection, metadata, hasAuthorizer, gap }] = greetings as [BootstrapResult & TopicVisibility]
   if (!connectOptions.allowShared) refuseShared(metadata, gap)
 
@@ -53,6 +54,7 @@ async function probeBroker(
       throw new QuorateError("UNREACHABLE", printable(`${formatAddress(address)}: ${asConnectionError(error).message}`))
     },
   )
+  // The prefix is asked for as if it were a topic, to see whether the user may describe the test's topics.
   const denied = await findDeniedTopics(greeting.connection, [connectOptions.prefix])
   const visibility = await checkTopicVisibility(greeting.connection)
   greeting.connection.close()

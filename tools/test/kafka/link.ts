@@ -48,9 +48,9 @@ export class KafkaRunLink {
   hasZstd = false
   /** How many versions below the newest the requests of the current call use. It wraps around at the oldest. */
   age = 0
-  /** The API and the version of the last request. */
+  /** The API and the version of the last request that was not auxiliary. */
   via: string | undefined
-  /** The same, also if that request only prepared another one. */
+  /** The API and the version of the last request, even an auxiliary one. */
   lastSent: string | undefined
   /** The responses since this was last emptied, each with the number of bytes after its last field. */
   surplus: [message: string, bytes: number][] = []
@@ -115,7 +115,10 @@ export class KafkaRunLink {
     return this.seen?.leaders[partition] ?? this.brokers.first
   }
 
-  /** The version that a request of the current call gets. */
+  /**
+   * The version for a request of the current call: `age` versions below the newest possible one, wrapping around at the
+   * oldest. If that version is in `without`, the next older one is taken. Throws `NotOfferedError` if none is left.
+   */
   version(
     api: Api,
     { minVersion = 0, maxVersion = Number.POSITIVE_INFINITY, isAuxiliary }: KafkaSendOptions = {},
@@ -179,6 +182,7 @@ export class KafkaRunLink {
 
   /** Asks again until the response is good or the time is over, and returns the last response. */
   async until<Answer>(ask: () => Promise<Answer>, isGood: (response: Answer) => boolean): Promise<Answer> {
+    // The time that quotas cost meanwhile does not count, so `waited` is subtracted here and added again below.
     const end = performance.now() + 2 * this.brokers.timeout - this.pool.waited
     for (let pause = retryBackoff.first; ; pause = Math.min(2 * pause, retryBackoff.max)) {
       const response = await ask()
@@ -208,6 +212,7 @@ export class KafkaRunLink {
   /** Undoes the run as far as the server allows, and closes the connections. */
   async close(): Promise<void> {
     const end = performance.now() + this.brokers.timeout / 2
+    // The cleanup must also run when the test is over, so it gets a deadline of its own.
     this.#isOver = () => performance.now() > end + this.pool.waited
     this.pool.waited = 0
     this.age = 0
@@ -227,7 +232,11 @@ export class KafkaRunLink {
     return toRejection(errorCode) ?? { nodeId }
   }
 
-  /** The connection waits for the pause. Kafka rounds a short one down to 0, so each try also counts a little. */
+  /**
+   * Repeats a request that a quota has refused. The connection pool waits for the announced `pause`. Kafka rounds a
+   * short pause down to 0, so this adds what is missing to 50 ms. Each try then counts towards the pool's limit for
+   * throttling.
+   */
   async #callAgain<Answer>(pause: number, call: () => Promise<Answer>): Promise<Answer> {
     const more = Math.max(0, 50 - pause)
     this.pool.waited += more

@@ -11,7 +11,7 @@ const retriableErrors = [
 export const isRetriable = ({ error }: { readonly error?: string | undefined }): boolean =>
   retriableErrors.includes(error ?? "")
 
-/** The rejection that an error code stands for. `refusal(code) ?? { offset }` is a response for the model. */
+/** The rejection for the first code that is not 0. `toRejection(code) ?? { offset }` is a response for the model. */
 export const toRejection = (...codes: readonly number[]): { readonly error: string } | undefined => {
   const code = codes.find((one) => one !== 0)
   return code === undefined ? undefined : { error: errorName(code) }

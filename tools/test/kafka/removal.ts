@@ -39,7 +39,7 @@ async function deleteTopics(link: KafkaRunLink, names: readonly string[]): Promi
 }
 
 async function deleteGroups(link: KafkaRunLink, names: readonly string[]): Promise<void> {
-  // This throws before we look for coordinators in vain.
+  // This throws if the server lacks the API, before any coordinator is looked up in vain.
   link.version("DeleteGroups")
   link.require("groups")
   for (const name of names) {
@@ -87,6 +87,7 @@ export async function removeAll(brokers: TestedBrokers): Promise<readonly string
   let left = { topics: [...created.topics], groups: [...created.groups] }
   const round = async (): Promise<void> => {
     await remove(link, brokers.prefix)
+    // This value is reported if the listing below throws.
     left = { topics: [...created.topics], groups: [...created.groups] }
     left = await listLeftovers(link)
     for (const kind of ["topics", "groups"] as const) for (const name of left[kind]) created[kind].add(name)

@@ -29,7 +29,10 @@ export function formatDivergence(divergence: Divergence, report: TestReport, sty
   ]
 }
 
-/** A space that `wrapped` does not break at. */
+/**
+ * Stands for a space at which `wrapParagraph` must not break. It is a blank Braille pattern, and is replaced after the
+ * wrapping.
+ */
 const nonBreakingSpace = "\u2800"
 
 const formatRequest = ({ request, via }: DivergenceLine): string =>

@@ -19,7 +19,7 @@ export function formatReport(tested: TestReportView, style: ReportStyle): readon
     [...describeDoubts(report), ...listRemarks(tested)].flatMap((text) => wrapParagraph(text, style, "  ", "    ")),
     ...fresh.map((one) => formatDivergence(one, report, style)),
     known.map(({ id, feature }) => style.paint.faint(`≠ known: ${id} (${feature})`)),
-    // The first line has left the screen by now.
+    // After several divergences, the verdict at the top has left the screen, so it is repeated.
     fresh.length > 1 ? formatVerdict(report, style) : [],
   ]
   return blocks.filter(({ length }) => length > 0).flatMap((block, at) => (at === 0 ? block : ["", ...block]))

@@ -31,7 +31,7 @@ export function createFeatureRows(tested: TestReportView): readonly FeatureRow[]
   return selectShownFeatures(tested).map((feature) => {
     const { name, status, rules } = feature
     const isBad = report.violations.some((one) => one.feature === name)
-    // Only a feature that the user has asked for can withdraw a pass.
+    // An unchecked feature prevents a pass only if the user has asked for it. Any other is marked as skipped.
     const mark = status === "not checked" && !isAsked(tested, feature) ? skipped : marks[status]
     const checks = formatNumber(sum(rules.map((one) => one.checks)))
     return {

@@ -1,6 +1,6 @@
 // The data of the HTML page for `quorate test URL`, which compares the responses of a live server with those of Kafka or
 // ZooKeeper. A rule is one requirement on responses: either a guarantee, whose violation fails the test, or a convention,
-// whose violation is only reported. All texts are already formatted, so test-page.tsx only lays them out.
+// whose violation is only reported. All texts are already formatted, so view.tsx only lays them out.
 
 import type { DivergenceLine } from "../report.ts"
 
@@ -32,7 +32,7 @@ export interface ShownFeature {
   readonly remark: string
   /** Whether one of its divergences fails the test. */
   readonly isBad: boolean
-  /** A rule's `mark` is ✓, ✗, ≠ (a violated convention) or ? (not checked). `count` says how many responses it checked. */
+  /** A rule's `mark` is ✓, ✗, ≠ (a violated convention) or – (not checked). `count` says how many responses it checked. */
   readonly rules: readonly Readonly<Record<"name" | "mark" | "kind" | "says" | "source" | "count", string>>[]
 }
 

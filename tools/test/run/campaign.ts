@@ -63,6 +63,7 @@ export class TestCampaign {
         const suite = suites[begun % suites.length]
         if (suite === undefined) return
         const { spoilers, deadVersions: without } = this.tally
+        // Each run has a seed of its own. The large factor keeps the runs of neighbouring seeds apart.
         const calls = generateCalls(suite, Math.imul(seed, 1_000_003) + begun)
         begun += 1
         await this.#run({ calls: calls.filter(({ command }) => !spoilers.includes(command)), without })
@@ -145,6 +146,7 @@ export class TestCampaign {
     }
   }
 
+  /** Whether to stop, with so many milliseconds allowed beyond the budget. New runs get none, and running work gets `grace`. */
   #isOver(beyondBudget: number): boolean {
     if (this.#options.shouldStop()) this.stoppedBy = "interrupt"
     const isLate = performance.now() - this.#start > this.#options.budget + beyondBudget
@@ -168,6 +170,7 @@ function createSuites(
   const own = features.map(({ commands, uses = [] }) =>
     [...offered].filter(([name]) => name in commands || uses.includes(name)),
   )
+  // The mixed suite is listed twice, so it gets twice as many runs as one feature.
   const mixed = features.length > 1 ? [own.flat(), own.flat()] : []
   return [...own, ...mixed].filter((commands) => commands.length > 0).map((commands) => new Map(commands))
 }

@@ -23,7 +23,10 @@ export interface ExamineLimits {
 
 export type ExaminedDivergence = RawDivergence & Pick<Divergence, "repeats"> & { readonly isShrunk?: boolean }
 
-/** Returns the original finding if a shrunk read that may lag never fails again with the full timeout. */
+/**
+ * Shrinks a finding, and counts how often the result reproduces it. If the finding is about a read that may lag, and no
+ * repeat shows it, the original is returned.
+ */
 export async function examine(
   target: TestTarget,
   found: RawDivergence,
@@ -48,10 +51,11 @@ export async function examine(
   }
   await shrink(found.calls, collectCommands(target.model.features), attempt, () => isOver() || performance.now() > end)
   const isShrunk = !isOver() && performance.now() < end
-  // Most findings have nothing to do with the versions that the run avoided.
+  // Most findings have nothing to do with the versions that the run avoided, so the case is tried once without that restriction.
   if (found.without !== undefined) smallest = (await showAgain({ calls: smallest.calls }, shortLagTimeout)) ?? smallest
 
-  // Repeats wait in full until one has shown it. If the response was merely late, shrinking has gone astray.
+  // Shrinking waits only briefly for a read that may lag, so it may have mistaken a late response for a wrong one. The
+  // repeats therefore wait in full, until one has shown the finding.
   let shown = 0
   for (let tries = 0; tries < repeats && !isOver(); tries += 1) {
     if ((await showAgain(smallest, shown === 0 ? lagTimeout : shortLagTimeout)) !== undefined) shown += 1

@@ -33,6 +33,8 @@ export function createResults(
     const rules = Object.values(all).map((rule) => tally.resultOf(rule))
     const reason = lacks?.(server.offer)
     if (divergences.some(({ feature }) => feature === name)) return { name, status: "diverges", rules }
+    // A missing response is a divergence of the row `protocol`. `unchecked` is the rule that it kept from being
+    // checked, and that rule's feature does not pass either.
     if ([...findings.values()].some(({ unchecked }) => unchecked !== undefined && unchecked.name in all))
       return { name, status: "diverges", reason: "a request got no response", rules }
     if (reason !== undefined) return { name, status: "not offered", reason, rules }

@@ -52,6 +52,7 @@ export interface TestRunListener {
   lagTimeout(rule: string): number
   isOver(findings: readonly RawDivergence[]): boolean
   onRequest?(): void
+  /** A response was compared with a rule. `isKept` says whether it satisfied the rule. */
   onCheck?(rule: StrictRule, isKept: boolean): void
   /** `via` is an API with its version. */
   onMessage?(via: string, isAnswered: boolean): void
@@ -100,6 +101,7 @@ export class CaseRunner {
 
   async all(model: StrictModel, offer: unknown, calls: Iterable<CommandCall>): Promise<RawDivergence[]> {
     const commands = collectCommands(model.features)
+    // The requests that set up a run have age 0, and so use the newest versions.
     const state = await this.#follow(model.begin(offer), 0)
     // Every run begins the same way, so a report leaves that out.
     this.#lines = []

@@ -10,8 +10,8 @@ type Commands = ReadonlyMap<string, CommandGenerator>
 export type ShrinkAttempt = (calls: readonly CommandCall[]) => Promise<readonly CommandCall[] | undefined>
 
 /**
- * Drops calls, many at once first. Then fast-check makes the arguments of the rest small. Both continue while either
- * gains.
+ * Drops calls, many at once first, and then lets fast-check simplify the arguments of the rest. It repeats both until
+ * neither helps. It returns nothing, because the caller sees each improvement in `attempt`.
  */
 export async function shrink(
   start: readonly CommandCall[],
@@ -43,6 +43,7 @@ export async function shrink(
     // The last call got the wrong response, so it stays. Often it is enough.
     await improves(best.slice(-1))
     for (const { kept } of dropChunks(() => best, { keepsLast: true })) await improves(kept)
+    // Age 0 means the newest API versions, which is the simplest case.
     await improves(best.map((call) => ({ ...call, age: 0 })))
     for (let at = 0; at < best.length;) if (!(await simplifyCall(at))) at += 1
   }

@@ -46,7 +46,8 @@ export async function probeSessionKind(dialer: EnsembleDialer, path: string): Pr
   }
   const upgraded = await endAfter(createUpgradeRequest(path))
   if (upgraded.error === "EphemeralOnLocalSession") return "local"
-  // Other clients take zxids too, so one try is not enough.
+  // Other clients take zxids too, so a close may only seem to take one. A single plain session whose close takes none
+  // proves that sessions begin as local ones.
   for (let tries = 0; upgraded.takesZxid && tries < 5; tries += 1)
     if (!(await endAfter(requests.operation({ f: "exists", path }))).takesZxid) return "upgradable"
   return "global"

@@ -30,6 +30,7 @@ export class EnsembleDialer {
   readonly connectOptions: TestConnectOptions
   readonly limiter = new RunLimiter(maxRuns)
   sessions: SessionKind = "global"
+  /** The servers use `WatchManagerOptimized`, which has no persistent watches. */
   hasOptimizedWatches = false
   /** A server has closed a connection that asked for a new session. */
   isConnectionLimited = false
@@ -39,7 +40,7 @@ export class EnsembleDialer {
     this.connectOptions = connectOptions
   }
 
-  /** Connects, and sends one handshake. */
+  /** Connects to the server with this index in `addresses`, and sends one handshake. By default, it asks for a new session. */
   async handshake(
     server: number,
     handshake = newSessionCredentials(sessionTimeout),
@@ -68,6 +69,7 @@ export class EnsembleDialer {
       const connected = await this.handshake(...greeting).catch(asConnectionError)
       if (!(connected instanceof ConnectionError)) return connected
       if (connected.kind !== "closedByServer" || performance.now() > end) throw connected
+      // Without credentials, the handshake asked for a new session. No server can be behind that, so the cause must be a limit.
       this.isConnectionLimited ||= greeting[1] === undefined
       if (this.isConnectionLimited) this.limiter.halve()
       await sleep(pause)

@@ -14,6 +14,7 @@ import type { TestRootNodes } from "./roots.ts"
 /** The nodes that ZooKeeper and ClickHouse Keeper make for themselves. */
 const systemNodes = ["zookeeper", "keeper"]
 
+/** How many of other people's nodes a message names. */
 const named = 3
 
 /** Makes sure that every server responds and that the test may write, and finds out which requests are offered. */

@@ -46,6 +46,7 @@ export class TestRootNodes {
     const pending = this.#connection
     let connection = await pending
     if (connection === undefined || connection instanceof ConnectionError || !connection.isOpen) {
+      // Several runs may find the connection broken at once. Only the first opens another.
       if (this.#connection === pending) this.#connection = this.#connect()
       connection = await (this.#connection as Promise<ZooKeeperConnection | ConnectionError>)
     }

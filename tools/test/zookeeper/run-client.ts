@@ -144,6 +144,7 @@ export class ZooKeeperRunClient implements TestRunClient {
     return { answer, via: f === "create" || f === "children" ? opcodeOf(sent, forms) : undefined }
   }
 
+  /** The model's number for the session that owns an ephemeral node, or 0 for a persistent node. An unknown id stays as it is. */
   #ownerOf(id: string): number | string {
     if (id === hex(0)) return 0
     return [...this.#lines].find(([, { handshake }]) => hex(handshake?.id ?? 0) === id)?.[0] ?? id
@@ -158,6 +159,7 @@ export class ZooKeeperRunClient implements TestRunClient {
     const path = toServerPath(this.#root, toModelPath)
     const operations = values.flatMap((value) => [{ f: "set", path, value } as const, { f: "get", path } as const])
     const replies = await Promise.all(operations.map((operation) => line.send(requests.operation(operation))))
+    // The last reply is that of a get, so the one before it belongs to the last set.
     const { zxid } = this.#written(replies.at(-2) as ZooKeeperWireReply)
     return (
       replies.find(({ error }) => error !== undefined) ?? { values: replies.flatMap(({ value }) => value ?? []), zxid }

@@ -53,7 +53,7 @@ export class TestSession {
 
   /**
    * Whether the session was disconnected for so long that the server may have ended it. Its last ping was up to a sixth
-   * of the timeout before the cut.
+   * of the timeout before the cut, so two thirds of the timeout leave a margin.
    */
   get mayHaveExpired(): boolean {
     return !this.#isClosed && performance.now() - this.#cutAt > (2 * (this.handshake?.timeout ?? 0)) / 3
@@ -87,6 +87,7 @@ export class TestSession {
     awaited,
     keep,
   }: StrictZooKeeperOperations["events"]["request"]): Promise<StrictZooKeeperOperations["events"]["answer"]> {
+    // `without(a, b)` removes one occurrence of each event of `b` from `a`.
     const notYet = without(awaited, this.#events.slice(0, this.#eventsBeforeAnswer))
     const isLate = this.#deadline()
     while (without(awaited, this.#events).length > 0 && !isLate()) await sleep(5)

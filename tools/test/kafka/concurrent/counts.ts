@@ -71,11 +71,12 @@ export function countChecks(
       .flatMap(listWrites)
       .map(({ request }) => request.partition),
   )
+  // Whether a read with `read_committed` shows records of a partition to which a transaction has written.
   const isolated = (one: RecordedKafkaOperation): boolean =>
     one.request.isolation === "read_committed" &&
     listReadPartitions(one).some((partition) => transactional.has(partition))
   const offsets = ok("committed").filter(({ answer }) => (answer.offset ?? -1) >= 0)
-  // With unclean elections, the checker keeps no log that answers must agree with.
+  // With unclean elections, any record may be lost. The checker then keeps no log to compare responses with, so these count as 0.
   const countIfDurable = (answers: readonly unknown[]): number => (uncleanElection === true ? 0 : answers.length)
   return {
     "acknowledged-records-survive": countIfDurable(

@@ -51,6 +51,7 @@ export class KafkaWorkload implements ConcurrentWorkload {
     const { seed, mayUse, isViolated } = this.#assignment
     const transactions = mayUse("transactions")
     const level = this.#brokers.offer.levels["transaction.version"] ?? 0
+    // This link sends nothing. It only gives out names that are unique, and that the cleanup removes.
     const link = this.#brokers.newLink()
     const context = {
       partitions: this.#topics.partitions,

@@ -36,6 +36,7 @@ export async function createTopics(
   const inSync = new Map<TopicPartitionName, number>()
   let config: WorkloadTopics["config"] = { replicationFactor: 1 }
   while (inSync.size < partitionCount) {
+    // The link only supplies an unused name. Without CreateTopics, the Metadata request below creates the topic.
     const { topic } = brokers.newLink()
     brokers.created.topics.add(topic)
     const canCreate = brokers.offer.versions.CreateTopics !== undefined

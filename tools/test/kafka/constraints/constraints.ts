@@ -40,6 +40,7 @@ export const defaultConstraints = (brokers: number): ClusterConstraints => ({
   notes: new Set(),
 })
 
+/** What each feature needs beside the creation of topics. A feature that is not listed needs only `records`. */
 const activities: Readonly<Record<string, readonly Activity[]>> = {
   protocol: [],
   metadata: [],

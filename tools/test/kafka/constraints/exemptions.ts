@@ -15,6 +15,10 @@ export const findExemption = (link: KafkaRunLink, violation: RuleViolation): Blo
   (violation.answer.error === undefined ? exemptSuccess(link, violation) : exemptError(link, violation)) ??
   exemptTiming(link, violation)
 
+/**
+ * For a response without an error. `largeMetadata` and `longestTimeout` are values that the model sends because it
+ * expects a rejection.
+ */
 function exemptSuccess(
   { brokers: { constraints, timeout } }: KafkaRunLink,
   { rule }: RuleViolation,

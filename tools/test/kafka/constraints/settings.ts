@@ -15,12 +15,14 @@ export class DescribedConfigs {
   readonly #entries: readonly Entry[]
   readonly #names: readonly string[] | undefined
 
+  /** With `names`, only those settings can be blamed while they are hidden. */
   constructor(entries: readonly Entry[] = [], missingPermission?: string, names?: readonly string[]) {
     this.#names = names
     this.#entries = entries
     this.missingPermission = missingPermission
   }
 
+  /** Reads DescribeConfigs results. `right` names the permission to report if they are denied, and `more` adds quotas. */
   static from(
     results: KafkaResponses["DescribeConfigs"]["results"],
     right: string,

@@ -24,6 +24,7 @@ async function heartbeat(
   consumer: ConsumerAssignment,
 ): Promise<StrictResponse<ConsumerAssignment>> {
   const { name, epoch, partitions } = consumer
+  // A member joins with epoch 0, and leaves with epoch −1.
   const isNew = epoch === 0
   link.relyOn("group.consumer.session.timeout.ms")
   // From version 1 on, a member chooses its own id (KIP-1082).

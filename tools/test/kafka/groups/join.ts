@@ -42,6 +42,8 @@ function join(
   if (rebalanceTimeout !== undefined) minVersion = 1
   if (instance !== undefined) minVersion = 5
   const sendOptions = { minVersion, channel: `member ${channel}`, waits: initialDelay(constraints) }
+  // From version 4 on, a new dynamic member must first get MEMBER_ID_REQUIRED (KIP-394). Only then does the result
+  // report `idRequired`.
   const needsId = !group.memberIds.has(name) && instance === undefined && link.version("JoinGroup", sendOptions) >= 4
   const send = async (broker: number): Promise<KafkaResponses["JoinGroup"]> => {
     const request = {
@@ -111,7 +113,8 @@ export async function joinRound(
   { member, others, generation }: Omit<ClassicOperations["joinGroup"]["request"], "group">,
 ): Promise<StrictResponse<JoinRound>> {
   group.isClassic = true
-  // A broker may keep a new connection waiting, and that must not count as the time of the rebalance.
+  // All connections are opened first, because a broker may keep a new one waiting, and that must not count as time of
+  // the rebalance.
   await group.ask(link, async (broker) => {
     for (let channel = 0; channel <= others.length; channel += 1) await link.connection(broker, `member ${channel}`)
     return {}

@@ -1,5 +1,6 @@
 import { ByteWriter } from "../../../wire/bytes.ts"
 
+/** The bytes before the text: the version, an empty list of topics, and the length of the user data. */
 const headerLength = 10
 
 /**

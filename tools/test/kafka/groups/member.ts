@@ -65,6 +65,7 @@ export async function sync(
   { protocol, members }: Sync["request"],
 ): Promise<StrictResponse<Sync["answer"]>> {
   const sent = members.map((member, index) => {
+    // Only the leader has `assigns`: a label for each member.
     const assignments = Object.entries(member.assigns ?? {}).map(([name, share]) => ({
       memberId: group.identify({ name }).memberId,
       assignment: encodeLabel(share),

@@ -34,6 +34,7 @@ async function commit(
 ): Promise<StrictResponse<object>> {
   if (offsets.some(({ metadata }) => metadata.length >= largeMetadata)) link.require("largeRecords")
   const { settings } = link.brokers.constraints
+  // If the setting is hidden, its smallest possible value of one minute is assumed.
   link.relyOn(
     "offsets.retention.minutes",
     60_000 * (settings.areHidden ? 1 : settings.least("offsets.retention.minutes")),
@@ -67,6 +68,7 @@ async function fetch(
   const { partitions, asksForAll = false, requireStable = false, after } = given
   const groupId = registry.get(given.group).id
   const topics = asksForAll ? null : [{ ...topicOf(link), partitionIndexes: partitions }]
+  // `after` is another group, which the same request names first.
   const groups = [...(after === undefined ? [] : [registry.get(after).id]), groupId].map((id) => ({
     groupId: id,
     topics,
@@ -104,6 +106,7 @@ export function createOffsetCalls(link: KafkaRunLink, registry: GroupRegistry): 
     async commitOffsets(request) {
       const group = registry.get(request.group)
       if (request.isAstray !== true) return group.ask(link, (broker) => commit(link, group, broker, request))
+      // With `isAstray`, the commit goes to a broker that is not the coordinator. This lookup only finds out which one is.
       const found = await group.ask<StrictResponse<{ readonly broker: number }>>(link, async (broker) => ({ broker }))
       return found.error === undefined
         ? commit(link, group, ids.find((id) => id !== found.broker) ?? found.broker, request)

@@ -17,7 +17,7 @@ export interface PrejoinedGroup {
 export const ageOf = ({ joinedAt }: PrejoinedGroup): number =>
   joinedAt === undefined ? 0 : performance.now() - joinedAt
 
-/** Enough for the runs of three seconds. */
+/** Enough spare groups for the runs that begin during the three seconds for which a new group's join is delayed. */
 const poolSize = 12
 
 /** Milliseconds after which a first join counts as delayed. */
@@ -71,7 +71,7 @@ export class PrejoinedGroupPool {
     const group = new TestedGroup(link.group("g"))
     link.cleanups.push(() => group.empty(link))
     const prejoined: PrejoinedGroup = { link, group, round: joinFirst(link, group) }
-    // The run that takes it receives any error.
+    // A failure is ignored here, because the run that takes the group awaits `round`. A spare group holds no connection.
     void Promise.allSettled([prejoined.round]).then(() => {
       prejoined.joinedAt = performance.now()
       link.disconnect()

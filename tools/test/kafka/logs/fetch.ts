@@ -18,9 +18,10 @@ import { findPartition, isolationLevels, newestUsableVersion, sendToLeaders, top
 
 export type TestFetchOptions = Omit<StrictFetchRequest, keyof StrictFetchPosition>
 
-/** More than all records of a run. */
+/** A byte limit of 8 MiB, which is more than all records of a run take. */
 const noLimit = 1 << 23
 
+/** The versions that can carry a fetch. Version 3 added `maxBytes`, 4 the isolation level, 10 zstd, and 13 topic ids. */
 export function selectVersions(
   link: KafkaRunLink,
   { minVersion = 0, maxBytes, isolation, topicId, wait }: TestFetchOptions,

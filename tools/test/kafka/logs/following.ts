@@ -49,6 +49,8 @@ export function createSessionCalls(link: KafkaRunLink): KafkaCalls<"fetchInSessi
       const fetch = { ...position, isolation: "read_uncommitted", minVersion: 7 } as const
       const leader = link.leader(fetch.partition)
       const sendOptions = selectVersions(link, fetch)
+      // Epoch 0 opens a session with the partition. Later requests name no partition, because the session remembers it,
+      // and −1 closes it.
       const request = { ...buildRequest(link, epoch === 0 ? [fetch] : [], fetch), sessionEpoch: epoch }
       const answer = await link.call(
         leader,

@@ -63,6 +63,7 @@ export function createMetadataCalls(link: KafkaRunLink): KafkaCalls<"metadata" |
       describe(link, ids[broker] ?? first, topicName(link, other), mayBeMissing === true ? withoutCreating : {}),
 
     async apiVersions({ broker, isTooNew }) {
+      // The model's `broker` is an index. With `isTooNew`, the request has a version that the broker must refuse.
       const id = ids[broker] ?? first
       if (isTooNew === true) {
         // A broker may close the connection after its refusal.

@@ -8,8 +8,9 @@ import { describe, type TopicDescription } from "./metadata.ts"
 const auxiliary = { isAuxiliary: true } as const
 
 /**
- * Waits until every broker knows the run's topic with at least some partitions, and each leader serves. With `creates`,
- * it lets the first request create the topic.
+ * Waits until every broker knows the run's topic with `least` partitions or more, and each leader serves. With
+ * `creates`, the Metadata requests may create the topic. If the wait fails, the error begins with "ok, but", because
+ * the request before it has succeeded.
  */
 export async function awaitServed(
   link: KafkaRunLink,

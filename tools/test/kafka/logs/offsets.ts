@@ -19,6 +19,7 @@ export const createOffsetCalls = (link: KafkaRunLink): KafkaCalls<"offsets" | "d
     const part = only(
       only((await link.call(link.leader(partition), "ListOffsets", request, sendOptions)).topics).partitions,
     )
+    // Version 0 returns a list of offsets in place of one.
     const [offset = part.offset] = part.oldStyleOffsets
     return toRejection(part.errorCode) ?? { offset, time: timeOf(link, part.timestamp) }
   },

@@ -16,7 +16,10 @@ type Result = StrictResponse<{ readonly offset: number }>
 
 type ProduceCallOptions = Omit<StrictProduceRequest, keyof StrictBatch>
 
-/** The versions that can carry some batches. */
+/**
+ * The versions that can carry some batches. Version 2 added timestamps, 3 the record batch with headers and producer
+ * ids, and 7 zstd. Records without a time need version 0 or 1.
+ */
 function selectVersions(
   link: KafkaRunLink,
   batches: readonly StrictBatch[],
@@ -55,6 +58,7 @@ function encode(link: KafkaRunLink, { records }: StrictBatch, options: ProduceCa
     },
   )
   const bytes = writeBatches([batch])
+  // The position of the CRC in a record batch, or in a message of the old formats.
   const checksumAt = magic === 2 ? 17 : 12
   if (hasWrongChecksum === true) bytes.writeUInt8(bytes.readUInt8(checksumAt) ^ 1, checksumAt)
   return bytes

@@ -63,6 +63,7 @@ export const createTopicCalls = (
   async createTopic({ partitions }) {
     link.require("deletion")
     link.hasZstd = false
+    // This registers the topic for removal.
     topicName(link)
     if (link.brokers.offer.versions.CreateTopics === undefined) return awaitServed(link, 1, true)
     // With ZooKeeper, a deleted topic keeps its name for a moment after the brokers have forgotten it.
@@ -76,7 +77,8 @@ export const createTopicCalls = (
   tryTopic: (request) => create(link, request),
 
   async deleteTopic({ other }) {
-    // Throws before the topic is gone, if no version can show that.
+    // This throws before the deletion if the server has no version of Metadata that can look for the topic without
+    // creating it again.
     link.version("Metadata", withoutCreating)
     const name = topicName(link, other)
     const request = { topics: [{ name }], topicNames: [name], timeoutMs: link.brokers.timeout }

@@ -26,7 +26,11 @@ type Outcome = { readonly error?: string | undefined }
 /** Timeouts to try where the limits are hidden, the best first. */
 const timeouts = [usualTimeout, 45_000, 30_000, 120_000, 300_000, 1_800_000, 20_000, 10_000, 6000, 3000, 1000]
 
-/** Throws `BlockedError` if a right is missing, or if the coordinator's own topic cannot work with these brokers. */
+/**
+ * Throws `BlockedError` if a right is missing, or if the coordinator's own topic cannot work with these brokers. The
+ * settings only suggest a cause, so a request confirms it: the lookup of the coordinator, or `write`, which also shows
+ * a missing right.
+ */
 async function tryCoordinator(
   link: KafkaRunLink,
   type: keyof typeof topics,
@@ -94,6 +98,7 @@ export async function probeTransactions(link: KafkaRunLink, calls: KafkaCalls): 
   const max = "transaction.max.timeout.ms"
   const init = (timeout: number): Promise<Outcome> => calls.initProducer({ name: "probe", timeout })
   constraints.transactionTimeout = Math.min(usualTimeout, constraints.settings.least(max))
+  // A timeout of 1 ms is within any maximum, so it cannot be the reason for a rejection.
   await tryCoordinator(link, "transaction", () => init(1))
   if (constraints.settings.areHidden)
     constraints.transactionTimeout = await findAcceptedTimeout("INVALID_TRANSACTION_TIMEOUT", max, init)

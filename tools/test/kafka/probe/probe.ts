@@ -77,7 +77,7 @@ async function readSettings(link: KafkaRunLink): Promise<void> {
       ask(id, "DescribeConfigs", { resources: [{ resourceType: resourceTypes.broker, resourceName: `${id}` }] }),
     ),
   )
-  // Kafka lists the quotas of addresses only if it is asked for them alone.
+  // Kafka lists the quotas of addresses only if it is asked for them alone. Match type 2 means any name.
   const filters = [[], [{ entityType: "ip", matchType: 2 }]]
   const quotas = await Promise.all(filters.map((components) => ask(first, "DescribeClientQuotas", { components })))
   constraints.settings = DescribedConfigs.from(

@@ -42,7 +42,10 @@ const listRequiredConfigs = (replicationFactor: number): readonly RequiredConfig
   ["min.insync.replicas", Math.min(2, replicationFactor), above(replicationFactor)],
 ]
 
-/** The form that the test prefers, the server's own, and those that policies often demand. */
+/**
+ * The forms to try, in order: the one that the test prefers, the server's defaults (−1), and those that policies often
+ * demand. Undefined as the partition count leaves it to each run.
+ */
 function listTemplates(usual: TopicTemplate, brokers: number): readonly TopicTemplate[] {
   const factors = [...new Set([usual.replicationFactor, -1, Math.min(2, brokers), 1])]
   const stated = {
@@ -86,6 +89,7 @@ async function attempt(
   }
 }
 
+/** A partition count that is still −1 means that the response did not show the server's choice, so the form cannot be used. */
 const isAccepted = (result: TopicTemplate | BlockedError | string): result is TopicTemplate =>
   typeof result !== "string" && !(result instanceof BlockedError) && result.partitions !== -1
 
@@ -95,6 +99,7 @@ const isAccepted = (result: TopicTemplate | BlockedError | string): result is To
  */
 export async function probeTemplate(link: KafkaRunLink, creates: boolean): Promise<boolean> {
   const { constraints, ids } = link.brokers
+  // A suffix such as `form` makes the request a validation of another topic, which creates nothing.
   const first = await attempt(link, constraints.form, creates ? undefined : "form")
   if (isAccepted(first)) return true
   const isCordoned =

@@ -63,6 +63,7 @@ export function createProducerCalls(link: KafkaRunLink): ProducerCalls {
       const response = await requests.endTransaction(request)
       if (response.error !== undefined) return response
       const known = newest.get(name)
+      // A fenced producer cannot have ended the current transaction, so the cleanup must still abort it.
       if (known?.producerId !== producerId || known.epoch !== epoch) return response
       unfinished.delete(name)
       newest.set(name, { ...known, ...response })

@@ -46,7 +46,8 @@ export function createProducerRequests(link: KafkaRunLink): ProducerCalls {
 
   return {
     initProducer({ name, timeout: transactionTimeoutMs = constraints.transactionTimeout }) {
-      // A partition dates a producer by the time of its last record.
+      // A partition expires a producer by the timestamp of its last record. The run's timestamps count from `began`,
+      // which is in the past, so the lifetime is shorter by that much.
       link.relyOn(
         "producer.id.expiration.ms",
         link.began - Date.now() + constraints.settings.least("producer.id.expiration.ms"),

@@ -19,6 +19,7 @@ export interface ZooKeeperClientStep {
     | "expire"
     | "close"
   readonly path: string
+  /** The path of the second write of a multi. */
   readonly other: string
   /** Writes name the version that they expect, or take any. */
   readonly version: number | undefined
@@ -31,7 +32,9 @@ export interface ZooKeeperClientStep {
   readonly isPipelined: boolean
   /** Whether the client cuts its connection before the response comes, and sends the request again with a new value. */
   readonly isCut: boolean
+  /** A random number that picks the server, if the client must connect. */
   readonly server: number
+  /** Milliseconds to wait before the step. */
   readonly pause: number
 }
 

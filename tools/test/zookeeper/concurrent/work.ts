@@ -30,7 +30,7 @@ export interface ZooKeeperClientWork {
 /**
  * Runs the generated steps of one client until the work is over. If the client loses its server, it tries one after the
  * other. `move` drops the connection and keeps the session, `expire` also stays away until the session has expired, and
- * `close` ends the session.
+ * `close` ends the session. A sync is skipped at a leader (`canSync`), where it may miss an acknowledged write.
  */
 export async function work(
   client: ZooKeeperClient,

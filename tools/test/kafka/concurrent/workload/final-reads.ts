@@ -59,7 +59,8 @@ export async function readPartition(
   const consumer = new RecordingConsumer(router, "read_committed")
   await consumer.assign([partition])
   await deadline.retry(what, async () => {
-    // The final poll comes only at the end, because an earlier one may bring nothing but aborted records.
+    // The loop ends if a poll does not move the position. Only a poll that begins beyond the last record is marked
+    // `final`, because an earlier one may be empty after reading nothing but aborted records.
     for (let from = -1; from < consumer.positionIn(partition);) {
       from = consumer.positionIn(partition)
       const response = await consumer.poll(1000, from > last ? { final } : {})

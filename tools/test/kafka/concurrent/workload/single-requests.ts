@@ -41,6 +41,7 @@ export function sendSingleRequests(router: KafkaRouter, work: KafkaClientWork): 
         return response.type === "ok"
       }
       case "offsets":
+        // The flag `isStray` also serves as the random choice between the two ends of the log.
         return (await send(listOffsets(partition, isStray ? "earliest" : "latest"))).type === "ok"
       case "metadata":
         router.learn(await client.record(router.anyBroker(), metadata([splitPartitionName(partition)[0]])))

@@ -41,6 +41,8 @@ export function timelineToTrace(timeline: readonly SurvivalEvent[], ending: Time
   for (const property of endings[ending].flatMap((name) => properties.filter((one) => one.name === name))) {
     const data = { ...shared, property: property.name, says: summarize(timeline, run) }
     const judgement = judgeTrace({ data, system, config, model, property, file: "", notes: [], overrides: [] })
+    // `step` is where the replay shows the property's outcome. The trace keeps all steps of the timeline, and those of
+    // healing up to there.
     if ("step" in judgement) return { ...data, steps: steps.slice(0, Math.max(judgement.step, run.steps.length)) }
   }
   return undefined
@@ -62,6 +64,9 @@ export function timelineToIncident(timeline: readonly SurvivalEvent[], ending: T
   return { model, about, config, events: ending === "records" ? [...events, ...recovery] : events }
 }
 
-/** The command that shows the ending of a timeline's incident. `replay` runs one timing, and `check` tries many. */
+/**
+ * The command that shows the ending of a timeline's incident. `replay` runs one timing. If only some timings lose the
+ * records (`isRace`), `check` is needed, which tries many.
+ */
 export const chooseCommand = (timeline: readonly SurvivalEvent[], ending: TimelineEnding): "check" | "replay" =>
   ending === "records" && timeline.at(-1)?.toIncident().isRace ? "check" : "replay"

@@ -23,6 +23,7 @@ import type { RequestVector, TestVector, VectorOptions } from "./vector.ts"
 export function* generateKafkaVectors({ seed, steps }: VectorOptions): Iterable<TestVector> {
   const random = newRandom(seed)
   const state = simulateToEnd(kafkaModel.begin({ brokers: 3, versions: {}, levels: {} }))
+  // There is one idempotent producer. `last` is the producer with the partition of its latest write, which `resend` repeats.
   const producer = { name: "p", producerId: "0", epoch: 0, firstEpoch: 0, written: new Map() }
   let last: IdempotentWriter | undefined
   for (let step = 1; step <= steps; step += 1) {
@@ -31,8 +32,10 @@ export function* generateKafkaVectors({ seed, steps }: VectorOptions): Iterable<
     const process = 1 + random.below(2)
     const vectorsOf = (request: ExchangeSteps<unknown>): readonly TestVector[] =>
       [...simulate(request)].map((one) => toVector(process, one))
-    // A record is named after its step.
+    // The model names a record after this counter, so each record gets the number of its step.
     state.records = step - 1
+    // Of 20 steps, about 1 is a restart, 5 read from offset 0, 2 ask for the log end, 2 send the last idempotent batch
+    // again, 4 write one record with idempotence, and 6 write one without.
     const drawn = random.below(20)
     if (drawn === 0) yield { fault: "restart", of: random.below(2) === 0 ? "leader" : "follower" }
     else if (drawn < 6) yield* vectorsOf(read(partition, 0))
@@ -48,6 +51,7 @@ export function* generateKafkaVectors({ seed, steps }: VectorOptions): Iterable<
 /** Vectors have only the fields that the usual clients show. The idempotent producer is process 0. */
 function toVector(process: number, { exchange: { f, request }, answer }: SimulatedExchange): RequestVector {
   const partition = `vectors-${request.partition}`
+  // As in a history, `final` marks a read that must show all records up to the end of the log.
   if (f === "fetch")
     return {
       process,

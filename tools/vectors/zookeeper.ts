@@ -34,8 +34,10 @@ export function* generateZooKeeperVectors({ seed, steps }: VectorOptions): Itera
       continue
     }
     const process = random.below(clients.length)
+    // `false` asks for requests without watches. A write has the step's number in its value.
     const request = drawRequest(random, paths, false, `v${step}`) as unknown as StrictTreeOperation
-    // The model goes on with the first answer, which is the oldest, so it allows later answers whichever one a server gave.
+    // The model continues as if the server gave the first allowed response, which shows the oldest state. So the later
+    // vectors are right whichever response a server really gives.
     for (const imagined of simulate(perform(state, process, request)))
       yield { process, ...request, allowed: listAllowedResponses(imagined) }
   }

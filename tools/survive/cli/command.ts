@@ -23,7 +23,10 @@ import { buildSurvivePage } from "./page.ts"
 import { formatSarif } from "./sarif.ts"
 import { saveTimelines } from "./save-timelines.ts"
 
-/** `quorate survive [FILE…] [URL]`: which failures stop a cluster, and which lose a record. */
+/**
+ * `quorate survive [FILE…] [URL]`: which failures stop a cluster, and which lose a record. `withPrintableErrors`
+ * escapes control characters in error messages, because they may quote the input.
+ */
 export const survive = (args: readonly string[], context: CommandContext): ExitCode =>
   withPrintableErrors(() => runSurvive(args, context))
 

@@ -110,7 +110,10 @@ export function buildSurvivePage(analysis: ClusterAnalysis): SurvivePage {
   }
 }
 
-/** The events of a timeline as steps, with the lanes of a trace. The last one has the `lossNotes` if it shows no loss. */
+/**
+ * The diagram of a timeline, in which each event is one step and each process has a lane. If the last event's state
+ * shows no lost record yet, that step gets the `lossNotes`.
+ */
 function drawTimeline(
   timeline: readonly SurvivalEvent[],
   lossNotes: readonly string[] = [],

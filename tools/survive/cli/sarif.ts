@@ -23,6 +23,7 @@ export function formatSarif(analyses: readonly ClusterAnalysis[], version: strin
 
 /** A host shows only the first location of a result, so each line to change gets its own result. */
 function listResults({ report, sources }: ClusterAnalysis): readonly Result[] {
+  // A doubt has no line of its own, so it is shown at the first place in the input.
   const first = findFirstPlace(sources)
   const violations = report.violations.flatMap(({ property, cause, says, fix, edits = [] }) => {
     const named = cause.kind === "known-bug" ? cause.id : cause.kind === "weak-setting" ? cause.loss : property

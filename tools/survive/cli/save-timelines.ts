@@ -22,7 +22,8 @@ interface TitledTimeline {
 function collectTimelines(analysis: ClusterAnalysis): readonly TitledTimeline[] {
   const { title, survival, report } = analysis
   const of = title === "" ? "" : `${title}: `
-  // The timeline of a violation is the one that the report shows.
+  // If a loss has caused violations, their timelines are saved in place of its own, because those are the ones that the
+  // report shows.
   const losses = survival.losses.flatMap(({ kind, topics, timeline }) => {
     const violations = report.violations.filter(({ loss }) => loss === kind)
     return violations.length > 0 ? violations : [{ says: describeLoss(kind, topics), timeline }]

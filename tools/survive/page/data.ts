@@ -21,10 +21,12 @@ export interface SurvivePage {
     readonly count: number
     readonly topics: readonly { readonly name: string; readonly says: string }[]
   }
+  /** The column headings, which all tables share. */
   readonly heads: readonly string[]
   readonly tables: readonly FailureTable[]
   /** Losses and requirements. */
   readonly findings: readonly SurvivalFinding[]
+  /** The smallest change that survives more, followed by sentences about it. It is empty if there is none. */
   readonly advice: readonly string[]
   readonly timelines: readonly SurvivalTimeline[]
 }
@@ -43,7 +45,7 @@ export interface FailureTable {
   readonly rows: readonly {
     readonly fails: string
     readonly cells: readonly { readonly says: string; readonly isBad: boolean }[]
-    /** The number of its timeline. */
+    /** The index of its timeline in the page's `timelines`. */
     readonly timeline: number
   }[]
 }

@@ -47,6 +47,7 @@ export function SurviveView({ page }: { readonly page: SurvivePage }) {
 const pickFirstTimeline = ({ findings }: SurvivePage): number =>
   findings.find(({ timeline }) => timeline !== null)?.timeline ?? 0
 
+/** A click on a row shows its timeline. A label that begins with a space continues the row above it, and is indented. */
 function Failures({ heads, table, shown, onChoose }: Choice & { heads: readonly string[]; table: FailureTable }) {
   if (table.rows.length === 0) return <p>{table.says}</p>
   return (

@@ -49,7 +49,7 @@ const connectionsMost = 50
 interface ConnectOptions extends KafkaConnectOptions {
   /** The addresses of the URL. */
   readonly given: readonly Address[]
-  /** The connections to those that answer. */
+  /** The open connection and the metadata of each address that responds. */
   readonly greetings: readonly BootstrapResult[]
   readonly allowAdvertised: boolean
 }
@@ -65,9 +65,11 @@ export async function fetchBrokerSettings(
   const ask = async (connection: KafkaConnection, ids: readonly number[]): Promise<void> => {
     for (const [id, configs] of await fetchConfigs(connection, "broker", ids.map(String), keys))
       if (typeof configs !== "string") found.set(Number(id), configs)
+      // A broker that is asked about several ids rejects those of the others. That says nothing about why they cannot be read.
       else if (ids.length === 1 || configs !== "INVALID_REQUEST") reasons.set(Number(id), configs)
   }
   const missing = (): Running => running.filter(({ nodeId }) => !found.has(nodeId))
+  // With `false`, brokers are matched only with the URL's addresses, and never get their advertised ones.
   const known = [...resolveAddresses(running, options.given, false).addresses]
   for (const { address, connection } of options.greetings) {
     // The broker at this address, if the metadata shows which one it is.

@@ -10,7 +10,8 @@ export async function fetchVoters(session: SurveySession): Promise<readonly Obse
   const quorum = await fetchQuorum(session)
   if (typeof quorum !== "string") return toObservedVoters(session, quorum)
   const says = `the state of the controllers could not be read (${quorum})`
-  // A broker passes this request on to the leader of the quorum. Any other failure may mean that there is none.
+  // Without the right or the API, only the voters are unknown. But a broker passes this request on to the quorum's
+  // leader, so any other failure may mean that there is no leader.
   if ([notAuthorized, notOffered("DescribeQuorum")].includes(quorum))
     session.note(`${says}. All are assumed to be running`, "voters")
   else session.note(says, "unseen")
@@ -46,6 +47,8 @@ function toObservedVoters(
     ]),
   )
   return [...all].map(([id, progress]) => {
+    // A voter counts as up if it has caught up within the fetch timeout. That is unknown if it lags and the response
+    // has no times.
     const isUp = keepsUp(progress, all.get(leaderId) ?? progress)
     if (isUp === undefined)
       session.note(`controller ${id} lags, and the cluster does not show whether it runs`, "unseen")

@@ -60,7 +60,10 @@ export async function fetchTopics(
   return { topics, defaults: [...defaults.values()] }
 }
 
-/** The brokers have other names for the settings of compaction, so those stay with the topic. */
+/**
+ * Whether a value that a topic shows is a default of the brokers. The settings of compaction stay with the topic even
+ * if they are inherited, because the brokers have other names for them.
+ */
 const isOfBrokers = (config: DescribedConfig): boolean => isInherited(config) && isTopicDefault(config.name)
 
 const namesOf = (topics: readonly Listed[]): readonly string[] => topics.map(({ name }) => name)

@@ -258,7 +258,7 @@ test.each([100_262, 103_128])("a stage lists a record to which a later stage add
 })
 
 test("it finds the way to a state that many independent processes must first move away from", () => {
-  const names = Array.from({ length: 8 }, (_, at) => `p${at}`)
+  const names = Array.from({ length: 14 }, (_, at) => `p${at}`)
   const model = {
     name: "gates",
     initial: { gate: 0, isMarked: false, ...Object.fromEntries(names.map((name) => [name, 0])) },

@@ -81,7 +81,7 @@ export function assertTraces<S extends object, Own extends object = never>(
       return notRun(error.message.startsWith(file) ? error.message : `${file}: ${error.message}`)
     }
   })
-  // Each file has tolerated what it accepts already.
+  // The findings that a file accepts were left out when it was judged. So `strict` lets each remaining one fail the assertion.
   const findings = failures.flatMap(({ violations }) => violations)
   const report = decide({ faults: "given", strict: true, findings, doubts: failures.flatMap(({ doubts }) => doubts) })
   const texts = failures.map(({ text }) => text)
@@ -131,12 +131,13 @@ function checkTrace(
 ): FileFailure | undefined {
   const [{ trace: read }] = candidates
   const config = options.model && originOf(options.model)?.config
-  // The properties are those of the given settings.
+  // The properties were built for the settings of the given model, so they cannot check a trace with other settings.
   if (config !== undefined && !sameData(config, read.config))
     return notRun(
       `it has the settings ${JSON.stringify(read.config)}, but the model has ${JSON.stringify(config)}. Keep the traces of each size in a folder of their own`,
     )
-  // With overrides or replaced rules, a replay skips impossible steps unasked.
+  // `judgeTrace` skips impossible steps if a trace has overrides or replaced rules. To learn whether the trace still runs, it gets
+  // the same model, but no overrides and the `base` system, which lacks the user's extension.
   const { base = read.system } = read.system.extension ?? {}
   const strictly = judgeTrace({ ...read, system: base, overrides: [] })
   const isAnyPossible = takeEnabledSteps(read.model, read.data.steps).length > 0
@@ -154,6 +155,7 @@ function checkTrace(
     const isViolated = [...report.violations, ...report.tolerated].some(
       ({ property }) => property === read.property.name,
     )
+    // The trace of a goal violates nothing. It meets the expectation if it still reaches that goal.
     return isViolated || report.outcome === "reached"
       ? undefined
       : unmet("expect", `${read.property.name} is no longer violated`)
@@ -163,7 +165,7 @@ function checkTrace(
   return describeFailure(replay, violation && storyText(trace.model, violation))
 }
 
-/** The other steps are then the trace, so they need not exercise what the skipped ones did. */
+/** Removes the impossible steps from each trace. The replay then does not require the rest to exercise what the removed steps did. */
 const withPossibleSteps = (candidates: Candidates): Candidates =>
   candidates.map(({ trace, ...rest }) => {
     const steps = [...takeEnabledSteps(trace.model, trace.data.steps)] as TraceStep[]

@@ -31,8 +31,11 @@ export function applyChanges(caller: string, given: Scenario, added: readonly Pr
   const run = checkDocument(document, runSchema, { at: ["run"] })
   const isAsRead = given.config === given.asRead?.config
   const config = isAsRead ? given.config : checkDocument(document, given.system.config, { at: ["config"] })
+  // A value that a replaced `config` no longer has does not count as the user's choice.
   const chosen = keepValues(given.chosen, (value) => containsValue(config, value))
   const scenario = withModel(caller, withProperties(caller, { ...given, config, run, chosen }, added))
+  // `withConfig` builds the model and the properties from the new `system`, and drops the guess. The guess still applies if
+  // neither the configuration nor the model was replaced.
   const isGuessed = isAsRead && scenario.system.model === given.system.model
   return { ...withConfig(scenario, config), ...(isGuessed && { guess: given.guess }) }
 }
@@ -135,7 +138,10 @@ function listEntries(selected: readonly Property<object>[], all: readonly Proper
 
 const namesOf = (properties: readonly Property<object>[]): string[] => properties.map(({ name }) => name)
 
-/** A model that no system builds has only one configuration. So it is searched as it is, without generated clusters. */
+/**
+ * Puts a replaced `model` into the scenario's `system`. Such a model has only one configuration, so it is searched as it is: by
+ * default with `swarm`, because the strategy `mixed` would generate other clusters.
+ */
 function withModel(caller: string, scenario: Scenario): Scenario {
   const { model, system, config, run, variations, knownBugs, asRead } = scenario
   const origin = originOf(model)

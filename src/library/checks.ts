@@ -55,9 +55,11 @@ export function explore<S extends object, T extends Step = Step>(
   // The runs are split among threads (`crew`) or shards, so this thread cannot tell what all of them have exercised.
   const isShared = options.crew ?? options.shard ?? options.tallies
   const named = isShared ? [] : selectNamed(model, properties).map(({ name }) => name)
+  // To save time, some situations are evaluated only on demand. `demandSituations` switches on those of the named properties.
   const report = engine.explore(model, engine.demandSituations(properties, named), options)
   const unexercised = findUnexercised(properties, report.properties, report.verdict === "passed" ? named : [])
   const doubts = isShared ? [] : [...unexercised, ...findModelDoubts(model)]
+  // This compares a sample with plain execution, and throws if the model's code depends on more than the values in a state.
   engine.compareSampleOfRuns(model, properties, report)
   return decideModel(model, properties, report, doubts, traceDir) as WithSteps<Decided<RandomReport>, T>
 }
@@ -76,6 +78,7 @@ export function exhaustive<S extends object, T extends Step = Step>(
   const { strict: _, traceDir, ...options } = readCheckOptions("exhaustive", given, names)
   const report = engine.exhaustive(model, properties, { sample: true, ...options })
   const named = report.verdict === "holds" || report.verdict === "holds-to-bound" ? selectNamed(model, properties) : []
+  // The report does not say which situations have occurred, so another search looks for those of the named properties.
   const unexercised = new engine.SituationWatch(named).search(model, options).listUnexercised()
   const doubts = [
     ...doubtUnexercised(named, unexercised, exerciseAdvice.states),
@@ -174,7 +177,10 @@ function withReport<T>(findings: readonly Finding[], work: () => T): T {
   }
 }
 
-/** Copies of some properties that note whether they were evaluated, goals whether they were reached, and the `named` ones whether they were exercised. Only some runs check liveness. */
+/**
+ * Wraps properties so that the runs leave a record: which goals they have reached, which `named` properties they have exercised,
+ * and which liveness properties they have evaluated, because only some runs heal. `listDoubts` names what is missing afterwards.
+ */
 function watchProperties<S extends object>(
   properties: readonly Property<S>[],
   named: readonly Property<S>[],
@@ -188,6 +194,7 @@ function watchProperties<S extends object>(
   }
   // A goal of the list can be the situation of another property too.
   const isSituation = ({ name }: Property<S>): boolean => named.some((one) => one.exercisedBy?.name === name)
+  // Each `seen.add(…)` below is truthy, so it notes the name without changing the result.
   const watched = properties.map(observe).map((one): Property<S> => {
     if (one.kind === "sometimes") {
       const goal = isSituation(one) ? situations.observe(one) : one

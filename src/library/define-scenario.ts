@@ -40,7 +40,7 @@ export interface ScenarioDefinition<Name extends ModelName> extends Omit<FileKey
   readonly rules?: Rules
 }
 
-/** The same with your own state and actions, which your rules and properties can read. */
+/** A definition with your own state and actions, which your rules and properties can read. */
 export interface ExtendedScenarioDefinition<Name extends ModelName, Own>
   extends Omit<ScenarioDefinition<Name>, "properties" | "rules"> {
   readonly actions?: readonly Action<Extended<StateOf<Name>, Own>>[]
@@ -107,12 +107,14 @@ export function buildDefinition(caller: string, given: unknown, read?: ClusterSo
   const named = names.length === 0 ? keys : { ...keys, properties: names.filter((name) => name !== "none") }
   const system = isRecord(keys.config) && systems.find(({ name }) => name === keys.model && isKafkaModel(name))
   const asGiven = createDocument(definition, caller)
+  // If the configuration lists the ids of its brokers, `withBrokerIds` adds their number.
   const written = system
     ? { ...named, config: withBrokerIds(asGiven, system, keys.config as Record<string, unknown>) }
     : named
   const document = { ...createDocument({ about: "A scenario in code", ...written }, caller), source }
   const build = (more: readonly Override[]): Scenario =>
     extendsScenario(keys) ? extendScenario(caller, written, extended, more) : buildScenario(document, extended, more)
+  // The overrides that make `leader` lead depend on the complete configuration, so the scenario is first built without them.
   const first = build([])
   const isChosen = (path: DataPath): boolean => partAt(keys.config, path) !== undefined
   const ofLeader = planLeader({ leader, document: asGiven }, { config: first.config, isChosen })
@@ -137,7 +139,7 @@ function extendScenario(
     throw badDefinition(`model: expected ${base.model}, which is the model of ${name}, found ${keys.model}`)
   if (!isRecord(config)) throw badDefinition("config: expected an object")
   const merged = { ...base, ...keys, ...(isRecord(keys.run) && { run: { ...base.run, ...keys.run } }) }
-  // `otherBudgets` means all that this definition does not name.
+  // `otherBudgets` sets every budget that this definition does not name, so the budgets of the base scenario are dropped.
   const data = keys.otherBudgets === undefined ? merged : withValue(merged, ["config", "budgets"], undefined)
   const defaults = extended.find((system) => system.name === base.model)?.config.parse({}) as object
   const overrides = flattenToOverrides(config, { ...defaults, ...base.config }, [])
@@ -146,6 +148,7 @@ function extendScenario(
     // The keys of an object have no order, so none may undo another.
     const [replaced] = normaliseOverrides(scenario.system, scenario.config, overrides).replaced
     if (replaced !== undefined) throw badDefinition(`config.${describeContradiction(replaced)}`)
+    // The user has not written the values of a bundled scenario, so only the overrides from this definition count as chosen.
     if (!isBundledScenario(path, packageRoot)) return scenario
     return { ...scenario, chosen: keepValues(scenario.chosen, ({ isOverride }) => isOverride) }
   } catch (error) {

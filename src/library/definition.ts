@@ -30,7 +30,11 @@ export interface AnyDefinition
   readonly rules?: Rules
 }
 
-/** The keys that say how to search, and nothing about the cluster. */
+/**
+ * The keys that say how to search, and nothing about the cluster. `otherBudgets` is the value of each budget that `config` omits,
+ * `tracesMaySet` lists the settings for which a stored trace may use its own value, and `report` names a public bug report that
+ * the scenario reproduces.
+ */
 export const searchKeys = ["otherBudgets", "vary", "tracesMaySet", "report", "run"] as const
 
 /** Refuses an unknown key, drops the values of secrets, and fills in the model of `extends: "recommended"`. */
@@ -72,7 +76,7 @@ export function checkKeys(caller: string, given: unknown): AnyDefinition {
 export const extendsScenario = ({ extends: base }: AnyDefinition): boolean =>
   base !== undefined && base !== "recommended"
 
-/** The same with `model` and `config` in place of the key `cluster`. */
+/** Reads the files under the key `cluster`, and returns the definition with `model` and `config` in place of that key. */
 export const readCluster = (
   caller: string,
   definition: AnyDefinition,

@@ -60,7 +60,8 @@ export function modelRun<S extends object>(
   const properties = second as readonly Property<S>[] | undefined
   const runs = createRuns("modelRun", given, properties ?? [], third)
   assertTrusted("modelRun", probeSituations(given, properties ?? [], third))
-  // These suites passed in 0.5.0, and may drive an implementation with the steps alone.
+  // These are only warnings, because such suites passed in 0.5.0, and because a suite may use only the steps, to drive an
+  // implementation.
   const own = properties === undefined ? (originOf(given)?.system.extension?.properties ?? []) : []
   const warnings = [
     ...own.map(({ name }) => `it does not check ${name}. Pass the scenario instead of its model`),
@@ -193,6 +194,8 @@ export function scenarioRuns<Config, S extends object, T extends Step = Step>(
   }
   function* smaller({ value, context }: Drawn<Value, Context>): IterableIterator<Drawn<Value, Context>> {
     const { config, runs, run } = context
+    // A run that `runAgain` has moved to this configuration has no context, and of its candidates only the shorter ones count. A
+    // spread omits `scenario`, which is not enumerable, so each candidate names it again.
     for (const shorter of shrinksOf(runs, run))
       if (run.context !== undefined || shorter.value.steps.length < run.value.steps.length)
         yield {
@@ -211,7 +214,7 @@ export function scenarioRuns<Config, S extends object, T extends Step = Step>(
   }, smaller)
 }
 
-/** Each has a model in memory. */
+/** The limit of the cache, because each scenario keeps a model in memory. */
 const scenariosKept = 32
 
 /** Most arbitraries give a few configurations again and again, and building a scenario takes longer than a run in it. */
@@ -224,7 +227,7 @@ function rememberScenarios<Config, Built>(define: (config: Config) => Built): (c
   }
 }
 
-/** fast-check would print the whole scenario. */
+/** Makes the field `scenario` non-enumerable, because fast-check would otherwise print all of it with a counterexample. */
 const withoutScenarioText = <T extends object>(value: T): T =>
   Object.defineProperty(value, "scenario", { enumerable: false })
 

@@ -18,8 +18,11 @@ export function selectNamed<S extends object>(
   const system = origin?.system.extension?.base ?? origin?.system
   const isListed = ({ name }: { readonly name: string }): boolean => properties.some((one) => one.name === name)
   const safety = system?.properties(origin?.config).filter(isSafety) ?? []
+  // Whether the caller has passed the model's whole list, instead of picking properties.
   const isWhole = properties.some(({ kind }) => kind === "sometimes") || (safety.length > 0 && safety.every(isListed))
   if (!isWhole) return situated
   const builtIn = system === undefined ? [] : propertiesByName(system, origin?.config).map(({ name }) => name)
+  // Even in a whole list, an `alwaysForEach` must have had an item to check (`needsAnItem`). The user's own properties must be
+  // exercised too, unless their situation is evaluated only where the property is named (`isOnDemand`).
   return situated.filter((one) => needsAnItem(one) || !(builtIn.includes(one.name) || one.exercisedBy?.isOnDemand))
 }

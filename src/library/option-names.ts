@@ -1,6 +1,6 @@
 /**
  * The option names that each function of the library accepts. They are checked at run time, so that a misspelt option
- * is an error instead of being ignored.
+ * is an error instead of being ignored. Each list has the keys of an options type, where their meanings are documented.
  */
 import type fc from "fast-check"
 import type { ExhaustiveOptions, ExploreOptions, RunOptions } from "../engine/index.ts"

@@ -55,6 +55,8 @@ export function searchPlan(
       "USAGE",
       `${caller}: expected the file of a change plan, found ${given}. Read a scenario with readScenario`,
     )
+  // A plan is checked with every failure between its half steps. So `runs` counts only the random runs, in which a failure comes
+  // between two messages (`races`).
   const checked = checkPlan(resolveClusterKey(written, { folder }), {
     systems,
     root: packageRoot,

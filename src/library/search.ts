@@ -127,6 +127,7 @@ function describeFailure({ scenario, report, setup, saved }: Searched): string {
   if (first === undefined)
     return describeUndecided(setup ? `assertScenario of ${formatSetup(setup)}` : "assertScenario", report)
   const { model, properties = [], settings = [], violation } = first.counterexample ?? {}
+  // `source` is set if the configuration comes from a real cluster's files, and `assumed` has a note for omitted settings.
   const hasKafkaDefaults = first.cause.kind === "weak-setting" && !scenario.source && scenario.assumed?.length
   return [
     formatHeadline(report, first.says),
@@ -190,6 +191,8 @@ function runSearch(caller: string, given: Scenario, options: ScenarioOptions): S
   // These flags say which replaced rules have differed from their originals. An earlier search must not count here.
   scenario.system.extension?.differenceFlags.fill(0)
   const isInterrupted = (): boolean => options.shouldStop?.() === true
+  // The third argument stands for the host. A test has no terminal and no limit on time or memory, so only `isInterrupted` does
+  // anything. `runWeakScripts` tries the few events that show what a weak setting costs.
   const checked = check(
     scenario,
     {
@@ -238,7 +241,10 @@ function chooseRunSettings({ run }: Scenario, { runs, seed, depth, isEndless }: 
   )
 }
 
-/** Gives the report of one engine the fields of a mixed search. An exhaustive report keeps its own fields too. */
+/**
+ * Gives the report of one engine the fields of a mixed search. An exhaustive report keeps its own fields too. `met` are the known
+ * bugs that the check has hit, and `changed` the settings in which the violation's cluster differs from the given scenario.
+ */
 function singleClusterReport({ report, scenario, properties, changed = [], met = [] }: CheckResult): SearchReport {
   const { config, model } = scenario
   const { violation } = report

@@ -50,10 +50,13 @@ export function toScenario(caller: string, given: unknown): Scenario {
 function withGeneralBudgets(caller: string, setup: SimulationSetup, search: AnyDefinition): Scenario {
   const { ample, description } = buildCluster(caller, setup)
   const general = readDocument(findScenario(generalScenarios[setup.model]).path).data as AnyDefinition
+  // A budget is left out if it has no effect in this configuration, for example because it needs another level of detail.
   const budgets = Object.entries(partAt(general, ["config", "budgets"]) ?? {}).filter(
     ([name]) => findUnmetCondition(ample.system, ample.config, ["budgets", name]) === undefined,
   )
-  // What a simulation chooses for itself: a healthy start, its bookkeeping, the level of detail, and the release's tool for reassignments.
+  // `paths` are the settings that a simulation chooses for itself: a healthy start and its bookkeeping (`vocabulary.needs`), the
+  // level of detail, and the release's tool for reassignments. The scenario gets the same values, unless the user has written
+  // others.
   const written = readWrittenSetup(setup).data
   const ofTool = partAt(ample.config, ["kafka", "reassignsThroughZooKeeper"]) ? ["kafka.reassignsThroughZooKeeper"] : []
   const paths = [...Object.keys(description.vocabulary.needs ?? {}), description.vocabulary.grain.key, ...ofTool].map(
@@ -95,6 +98,7 @@ export function sampleSetups(
 ): readonly SimulationSetup[] {
   if (!Number.isInteger(count) || count < 1 || count > 1000)
     throw new QuorateError("USAGE", `${caller}: setups: expected a whole number from 1 to 1000, found ${count}`)
+  // JSON has no functions, so each gets a number. Setups that differ only in a replaced rule are then distinct.
   const functions: unknown[] = []
   const identify = (_: string, value: unknown): unknown => {
     if (typeof value !== "function") return value

@@ -31,6 +31,7 @@ export function isStrictAbout(strict: Strictness, { property, cause }: Pick<Find
 /** A scenario that fails on the known bugs and losses of a list, even if it accepts them. */
 export function withStrictness(scenario: Scenario, strict: readonly string[]): Scenario {
   const { system, config, accepted = {}, allowedLosses, knownBugs, failOn = [] } = scenario
+  // The list may name a notice, but a scenario names a loss by its key in `allowedLosses`. The cause of the notice has that key.
   const ofNotices = system.harms?.listCausesByDesign(config) ?? {}
   const names = strict.flatMap((name) => {
     if (name === "known-bugs") return listKnownBugs(scenario).map(({ id }) => id)
@@ -57,6 +58,7 @@ export function checkStrictness(caller: string, strict: unknown): void {
       `${caller}: strict: expected true, false or a list of names, found ${formatData(strict)}`,
     )
   const folder = join(packageRoot, "spec/bugs")
+  // `readBugEntry` returns a message instead of an entry if it cannot read a bug of that name.
   const unknown = strict.filter(
     (name) => !sorts.includes(name) && typeof readBugEntry(String(name), folder) === "string",
   )
@@ -68,6 +70,7 @@ export function checkStrictness(caller: string, strict: unknown): void {
   throw new QuorateError("USAGE", `${caller}: strict: expected a known bug or an allowed loss, found ${wrong}${near}`)
 }
 
+/** All names by which `strict` can list a loss: weak settings, faults that have an exemption, and notices. */
 const listLossNames = (): readonly string[] => [
   ...Object.keys(weakSettings),
   "lostDisks",

@@ -50,7 +50,7 @@ export function traceOf<S extends object>(
   return traceOfReport(findReplayableOrigin(origin, violation), report, violation)
 }
 
-/** The same for `assertModel`, which knows the seed. */
+/** Like `traceOf`, for `assertModel`, which has no report but knows the seed. */
 export const createRunTrace = <S extends object>(
   origin: TraceOrigin<S>,
   violation: Violation,

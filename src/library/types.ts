@@ -52,7 +52,10 @@ export type ConfigOf<Name extends ModelName> = Name extends keyof TypedModels
   ? Written<z.input<TypedModels[Name]["config"]>, Name>
   : Readonly<Record<string, unknown>>
 
-/** Adds the short forms of scenario files: one item for a list, names for a map, `true` for "on", and 1 for "1". */
+/**
+ * Adds the short forms of scenario files: one item for a list, names for a map, `true` for "on", and 1 for "1". `Path` is the
+ * model's name and the dotted path so far, by which `RealSettings` adds Kafka's own keys, such as `min.insync.replicas`.
+ */
 type Written<Value, Path extends string> = Value extends readonly (infer Item)[]
   ? readonly Written<Item, Path>[] | Written<Exclude<Item, object>, Path>
   : Value extends object

@@ -46,9 +46,11 @@ export function withSettings<D extends SettingValues, S extends object>(
     const defined = define(parsed.data as Settings<D>)
     if (!isPlainRecord(defined?.model) || !Array.isArray(defined.properties))
       throw new QuorateError("BAD_MODEL", "withSettings: its function must return { model, properties }")
+    // The origin records these settings as the model's configuration, so that a trace can store them.
     const model = withOrigin({ ...defined.model }, { ...customOrigin(defined.model, settings), config: parsed.data })
     return { ...defined, model }
   }
 
+  // Under this key, the loader of `--module` finds the defaults and the function that builds the model.
   return Object.assign(build, { [ownSettingsKey]: settings })
 }

@@ -43,6 +43,7 @@ export function applyItem(
 ): { readonly cluster: Simulation; readonly needs?: Settings | undefined } {
   const { prepared } = link
   const { usage = {} } = prepared.plan.ample.system.extension ?? {}
+  // These counters only grow. A replaced rule whose counter is higher after the item has differed from its original in it.
   const differences = Object.entries(usage).map(([name, counts]) => [name, counts.differences] as const)
   const start = link.applied.at(-1) as AppliedEvent
   const applied: AppliedEvent[] = []
@@ -53,6 +54,7 @@ export function applyItem(
       return { cluster: publish(link, viewEvent(event, before.after, one, [])), needs: one.needs }
     applied.push(one)
   }
+  // `viewEvent` says what the client of an event has seen. It gets the later events of the list too, in which a response may arrive.
   const results = applied.map((one, at) =>
     viewEvent(events[at] as PlannedEvent, (applied[at - 1] ?? start).after, one, applied.slice(at + 1)),
   )
@@ -102,5 +104,6 @@ function publish(parts: Omit<SimulationLink, "cluster">, result: EventOutcome): 
     },
   ) as Simulation
   const link = register({ ...parts, cluster })
+  // `withText` makes fast-check print the timeline if this simulation is a counterexample.
   return Object.freeze(withText(cluster, () => ["", timelineOf(cluster), ...describeSearch(link), ""].join("\n")))
 }

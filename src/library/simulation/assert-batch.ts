@@ -17,10 +17,16 @@ import { decideFailure } from "./run-verdict.ts"
 import type { Simulation } from "./simulate.ts"
 import type { SuiteJudge } from "./suite-judge.ts"
 
-/** The other value of a guess has half of these runs, however few the suite has asked for. */
+/**
+ * The least number of runs in which the other value of a guess is tried, however few the suite has asked for. About half of them
+ * have that value.
+ */
 const guessRunsMin = 100
 
-/** Throws at a failure, and otherwise returns the seed. `added` says why a suite has added these runs, and its own seed. */
+/**
+ * Runs a batch. It throws if a run fails, and otherwise returns the seed. `added` is set if the suite has added the batch to the
+ * user's runs. It has the purpose for the message, and the suite's seed if the batch has another.
+ */
 export function assertBatch(
   { judge, traceDir }: { readonly judge: SuiteJudge } & Pick<CheckOptions, "traceDir">,
   runs: AnyArbitrary<Simulation>,

@@ -59,7 +59,11 @@ export interface RunsReport extends Report {
   readonly notes: readonly string[]
 }
 
-/** A run that aims at a weak setting is short, and has no event if there is none. With a changed rule, a suite goes on in batches of the usual size, up to the runs of a default `check`. */
+/**
+ * `aimed` is the number of runs that aim at a weak setting. They cost little, because they are short, and have no event if no
+ * setting is weak. With a changed rule, a suite adds batches of the `usual` size up to `withChangedRule`, the runs of a default
+ * `check`.
+ */
 const runCounts = { aimed: 30, usual: 100, withChangedRule: 1_000 } as const
 
 /**
@@ -75,6 +79,7 @@ export function assertRuns<Name extends SimulatedModel>(
   const names = { ...commonOptions, check: true, cover: true, path: true } as const
   const given = readCheckOptions("assertRuns", options as unknown as AssertRunsOptions, names)
   checkArguments(runs, given)
+  // During the suite, V8 optimises less. Each new cluster makes it discard optimised code, so its defaults would cost time.
   return withLighterCompiler(() => runSuite(runs as AnyArbitrary<Simulation>, given))
 }
 
@@ -89,6 +94,8 @@ function runSuite(runs: AnyArbitrary<Simulation>, given: AssertRunsOptions): Run
   const suite = { judge: new SuiteJudge(strict), evidence: new RuleEvidence(), traceDir }
   const { judge, evidence } = suite
   const counts = new RunCounts(cover as Cover)
+  // `clusterRuns` registers further arbitraries for the same setups: `aim` generates the aimed runs, and the twin of a basic
+  // search generates its events with races.
   const { aim, racing: twin } = twins.get(runs) ?? {}
   const firstSeed =
     aim === undefined || path !== undefined
@@ -99,6 +106,7 @@ function runSuite(runs: AnyArbitrary<Simulation>, given: AssertRunsOptions): Run
           { parameters: { numRuns: runCounts.aimed, seed: given.seed } },
           { purpose: "a weak setting" },
         )
+  // Without `aim`, this collects one run for each setup, so that `aimAfterwards` can make the aimed runs.
   const unaimed = new Map<Prepared, Provenance | undefined>()
   const seed = assertBatch(suite, runs, {
     parameters: { numRuns: numRuns ?? runCounts.usual, seed: firstSeed, path },
@@ -132,7 +140,10 @@ function runSuite(runs: AnyArbitrary<Simulation>, given: AssertRunsOptions): Run
   return assertPass(report, () => describeUndecided("assertRuns", report))
 }
 
-/** An arbitrary that `chain` or `oneof` has derived has no twin. Its runs still know their setups, unless they have only the user's own events. */
+/**
+ * Makes the aimed runs after the others, for an arbitrary that has no `aim` because `chain` or `oneof` has derived it. Each of its
+ * generated runs still knows how to aim in its own setup. An aimed run that adds no event is left out.
+ */
 function aimAfterwards(
   suite: Suite,
   seen: readonly (Provenance | undefined)[],
@@ -144,7 +155,7 @@ function aimAfterwards(
     return run !== undefined && run.results.length > (one?.given.cluster.results.length ?? 0) ? run : []
   })
   if (aimed.length === 0) return
-  // Each is judged once, however often it is drawn.
+  // With so many draws, each aimed run is almost certain to be drawn. Its findings are cached, so a repeat costs little.
   const parameters = { numRuns: 20 * aimed.length, seed }
   assertBatch(suite, fc.constantFrom(...aimed), { parameters }, { purpose: "a weak setting" })
 }
@@ -175,6 +186,7 @@ function testChangedRules(
   const isSmall = numRuns !== undefined && numRuns < runCounts.usual
   const most = isSmall ? numRuns : Math.max(numRuns ?? 0, runCounts.withChangedRule)
   const needed = countEvidenceNeeded(most)
+  // The suite's own runs count as made, unless they are those of a basic search, which have no races.
   const first = isTwin ? 0 : (numRuns ?? runCounts.usual)
   const listRare = () => [...suite.evidence.countRuns(needed.runs)].filter(([, count]) => count < needed.runs)
   let made = first
@@ -188,6 +200,7 @@ function testChangedRules(
     )
     made += parameters.numRuns
   }
+  // A rule choice is named `key=value`, so a name without `=` is that of a replaced rule.
   const doubts = listRare().flatMap(([rule, count]): readonly Doubt[] =>
     count === 0 && !rule.includes("=")
       ? [{ kind: "idleRule", name: rule }]

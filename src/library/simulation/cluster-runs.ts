@@ -83,6 +83,7 @@ export function clusterEvents<Name extends SimulatedModel = "kraft">(
   return createArbitrary(
     (random) => {
       const chance = newChance(random)
+      // With `true`, the offers include events that need an earlier fault, because nobody knows the state that an event will meet.
       const offers = listOffers(endOf(linkOf(start, "step")), chance, true)
       const list: string[] = []
       do list.push(drawEvent(offers, weights, chance) ?? "heal")
@@ -133,8 +134,8 @@ export function clusterRuns<Name extends SimulatedModel = "kraft">(
 }
 
 /**
- * Gives the aimed runs to the arbitraries that `map` and `filter` derive. `derive` applies the user's functions so far,
- * and returns no value for a run that they reject. Such a run loses its events.
+ * Gives the aimed runs to the arbitraries that `map` and `filter` derive. `derive` applies the user's functions so far, and
+ * returns no value for a run that they reject. Such a run is replaced by its start, which has no generated event.
  */
 function passOnAim<T>(
   runs: PortableArbitrary<T>,
@@ -175,7 +176,10 @@ function mapArbitrary<From, To>(arbitrary: AnyArbitrary<From>, change: (value: F
   )
 }
 
-/** The third aims at weak settings. */
+/**
+ * How the events of a run are generated: without races, with races, or aimed at a weak setting whose losses fail a suite with this
+ * `strict`.
+ */
 type Style = "settled" | "racing" | { readonly strict: Strictness }
 
 function generateRuns(
@@ -201,6 +205,7 @@ function generateRuns(
   function drawIn(origin: Drawn<Origin, unknown>, variation: Variation, chance: Chance): GeneratedRun {
     if (typeof style === "object") return aimIn(origin, variation, style.strict)
     const start = starts.start(origin.value, variation)
+    // A number of events from half of the limit up to the limit.
     const drawCount = (limit: number): number => limit - chance.below(Math.floor(limit / 2) + 1)
     const { isAboutQuorum = false, focus } = variation
     const drawWithRaces = (racing: RacingOptions): Simulation =>

@@ -29,6 +29,7 @@ type Varying = readonly (readonly [Size, Range])[]
 function defaultRanges({ model, extends: base }: Pick<SimulationSetup, "model" | "extends">): SizeRanges {
   if (model === "zookeeper") return { voters: [3, 5] }
   if (base === undefined) return { brokers: [2, 4], replicationFactor: [2, 3], minInsyncReplicas: [1, 2] }
+  // The setup extends `recommended`. `isBefore: () => false` asks for the recommended values of the newest release.
   const { "default.replication.factor": replicas = 1, "min.insync.replicas": inSync = 1 } = recommendedSettings({
     isBefore: () => false,
   })
@@ -87,6 +88,7 @@ export function clusterSetups<Name extends SimulatedModel = "kraft">(
       for (const [size, [min]] of varying)
         for (let less = min; less < (sizes[size] ?? min); less += 1) {
           const smaller = withSizes({ ...sizes, [size]: less })
+          // `fitSizes` may have raised the size again, and then the setup is no smaller.
           if (smaller.context[size] === less) yield smaller
         }
     },
@@ -128,6 +130,7 @@ function narrowRanges(wanted: Varying, given: SizeRanges, check: (sizes: Sizes) 
   const narrowed = wanted.map(([size, [min, max]]): Varying[number] => {
     if (size !== "brokers" && size !== "voters") return [size, [min, max]]
     const values = given[size] ? [min, max] : Array.from({ length: max - min + 1 }, (_, at) => min + at)
+    // The upper end is the first value from above that can be built, and the lower end the first from below.
     const most = findFirst(size, values.toReversed(), largest)
     const least = findFirst(size, values, smallest)
     largest[size] = most

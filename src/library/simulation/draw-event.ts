@@ -42,6 +42,7 @@ export function listOffers(after: AppliedEvent["after"], chance: Chance, isBlind
     heal: () => (delayed.length > 0 ? [""] : (usual.heal?.() ?? [])),
     deliver: () => delayed.map(({ pattern }) => (delayed.length === 1 ? "" : (pattern.action ?? "all"))),
   }
+  // An event that the table lacks brings its own list of arguments, in the `offer` of its word.
   const offer = (name: string) => findWord(setup.vocabulary, name)?.offer
   return (name) =>
     (table[name]?.() ?? offer(name)?.(setup.model, state) ?? []).map((args) => `${name} ${args}`.trimEnd())
@@ -63,7 +64,7 @@ const when = (condition: unknown): readonly string[] => (condition ? [""] : [])
 
 interface Servers {
   readonly all: readonly number[]
-  /** The running ones. Leaders are half of the list. */
+  /** The running ones, in which the leaders are repeated to make them more likely. */
   readonly up: readonly number[]
   readonly down: readonly number[]
 }
@@ -78,6 +79,7 @@ function sortServers<T>(
   if (isBlind) return { all, up: all, down: all }
   const up = all.filter((id) => isUp(table[id] as T))
   const leading = up.filter((id) => leaders.includes(id))
+  // With n running servers, n − 2 more entries make a single leader half of the list.
   const favoured = leading.length === 0 ? [] : up.slice(2).map((_, at) => leading[at % leading.length] as number)
   return { all, up: [...up, ...favoured], down: all.filter((id) => !up.includes(id)) }
 }
@@ -88,6 +90,7 @@ const ofEnsemble = (state: ZooKeeperState, isBlind: boolean): Servers =>
 const pairsOf = ({ up }: Servers, others: readonly string[] = []): readonly string[] =>
   up.flatMap((one) => [...up.filter((other) => other !== one), ...others].map((other) => `${one} ${other}`))
 
+/** `links` says for each link whether it works. */
 const hasCut = ({ links }: Pick<ZooKeeperState, "links">): boolean => Object.values(links).includes(false)
 
 /** A rack is restarted only while all its servers are down, so that the event is a repair. */
@@ -113,6 +116,7 @@ function ensembleArguments(state: ZooKeeperState, isBlind: boolean): Arguments {
   const servers = ofEnsemble(state, isBlind)
   const clients = upTo(Object.keys(state.zkClients).length)
   const connected = clients.filter((id) => isBlind || state.zkClients[`client${id}`]?.phase === "connected")
+  // Client 1 is the default, so its requests have no argument.
   const requests = (): readonly (string | number)[] => clients.map((id) => (id === 1 ? "" : id))
   return {
     write: requests,
@@ -139,6 +143,8 @@ function kafkaArguments(
   const state = given as unknown as KafkaClusterState
   const kafka = partAt(setup.config, ["kafka"]) as KafkaConfig
   const { topics, controller } = storedMetadata(state)
+  // The partitions as the committed metadata has them, without those of internal topics. `target` is the replica list of a
+  // partition once its reassignment is complete.
   const stored = storedPartitions(state).filter(({ partition }) => !partition.startsWith("__"))
   const present = Object.fromEntries(
     Object.entries(state.brokers).filter(([, { status }]) => status === "up" || status === "crashed"),
@@ -160,12 +166,16 @@ function kafkaArguments(
   const ask = <T>(list: readonly T[]): readonly T[] => (isBlind || hasController(state) ? list : [])
   const where = (isWanted: (one: (typeof stored)[number]) => unknown): readonly string[] =>
     ask(stored.flatMap((one) => (isBlind || (!one.isBeingDeleted && isWanted(one)) ? one.partition : [])))
+  // A write has acks=0 only if the producer has no other value. It omits acks=all if that is the producer's first value.
   const acks = producerAcks(kafka)
     .filter((one) => one !== "0" || kafka.acks.length === 1)
     .map((one) => (one === "all" && producerAcks(kafka)[0] === one ? "" : `acks=${one}`))
+  // An event omits its partition if the cluster has only one, and `expandsTo` allows it no more.
   const isDefault =
     partitions.length === 1 && names.length === 1 && kafka.topics[names[0] as string]?.expandsTo === undefined
   const ofClient = kafka.clients === 0 ? [] : isDefault ? [""] : partitions
+  // The arguments of a reassignment. It replaces a random replica by another running broker. If there is no other broker, it
+  // reverses the replicas, which changes the preferred leader.
   const replace = ({ partition, target }: (typeof stored)[number]): readonly string[] => {
     const others = brokers.up.filter((one) => !target.includes(one))
     const replicas =

@@ -70,7 +70,7 @@ const probabilities = {
   repaired: 0.5,
   /** The run has only crashes, one more type of outage, and requests. */
   outages: 0.3,
-  /** The same in a branch, because outages best show the harm of a rule. */
+  /** The probability of `outages` in a branch (`isBranch`). It is higher, because outages best show the harm of a rule. */
   outagesInBranch: 0.75,
   /** The first event is a request, because most faults do harm only to earlier work. */
   firstRequest: 0.55,
@@ -184,6 +184,7 @@ class RacingRun {
       })),
       ...possible.map((name) => ({ name, weight: this.#knobs.repair / possible.length })),
     ]
+    // `shuffled` derives each item's random number from its `hash`, for which the index is enough here.
     const order = this.#chance.shuffled(
       options.map((one, hash) => ({ ...one, hash })),
       ({ weight }) => weight,
@@ -196,7 +197,7 @@ class RacingRun {
       : order
   }
 
-  /** Events meet only if they are about the same topic. */
+  /** Prefers the texts that name the run's topic, because events interfere with each other only if they are about the same topic. */
   #pickText(texts: readonly string[]): string {
     const topic = this.#topic
     const preferred = topic === undefined ? [] : texts.filter((text) => text.includes(` ${topic}`))
@@ -253,6 +254,8 @@ class RacingRun {
 
   /** Repeats the last event with a race that stops the protocol just before the step of this place. */
   #interruptAt({ step: { action, choice }, index }: Place): Simulation {
+    // A race names a step by its action and one plain field of its choice, such as `broker=1`. `nth` says which of those steps is
+    // meant.
     const [field, value] = Object.entries(Object(choice)).find(([, one]) => typeof one !== "object") ?? []
     const isAlike = (other: Step): boolean => other.action === action && Object(other.choice)[field ?? ""] === value
     const nth = (this.#link().applied[0] as AppliedEvent).steps.slice(0, index + 1).filter(isAlike).length
@@ -321,6 +324,10 @@ function drawOutages(all: readonly EventKind[], { wanted }: RacingOptions, chanc
 
 const checkers = new WeakMap<object, PropertyChecker<object>>()
 
+/**
+ * The liveness properties of a setup, grouped by how a run ends for them. With `faultsStay`, no fault is repaired before they are
+ * checked.
+ */
 const endingsOf = ({ prepared }: SimulationLink): PropertyChecker<object>["endings"] =>
   cached(checkers, prepared, () => newPropertyChecker(guaranteesOf(prepared).exempted)).endings
 

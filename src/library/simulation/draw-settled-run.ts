@@ -14,7 +14,11 @@ export const listLengthMax = 3
 export const toItem = (list: readonly string[]): EventsOf<SimulatedModel> =>
   (list.length === 1 ? list[0] : list) as EventsOf<SimulatedModel>
 
-/** The events of a list are drawn for the same cluster, so one can make another impossible. Such a list is drawn again. */
+/**
+ * Generates up to `count` events. `fast` is the probability that a list gets one more event. The events of a list are drawn for
+ * the same cluster, so one can make another impossible. Such a list is drawn again, with at most three tries for each event of the
+ * run.
+ */
 export function drawSettledRun({ start, weights }: RunStart, count: number, fast: number, chance: Chance): Simulation {
   let cluster = start
   for (let left = count, tries = 0; left > 0 && tries < 3 * count; tries += 1) {
@@ -36,7 +40,7 @@ export function drawSettledRun({ start, weights }: RunStart, count: number, fast
   return cluster
 }
 
-/** A write shows most right after something else has happened. */
+/** Makes a write less likely right after a write, and more likely after any other event, where it shows most. */
 function adjustWeights(weights: Weights, { result }: Simulation): Weights {
   const { write } = weights
   return write === undefined ? weights : { ...weights, write: write * (result.event.startsWith("write") ? 0.3 : 1.5) }

@@ -30,6 +30,7 @@ export const noExtras: Extras = { words: [], shaping: [] }
 
 /** The extras of a model that can take all these events. */
 export function extrasFor(vocabulary: Vocabulary<DrivenState>, events: readonly ParsedEvent[]): Extras {
+  // `included` says when a model has an event: `always`, `onceUsed`, or `byArguments` if its arguments change the size of the cluster.
   const rare = events.map(nameOf).filter((name) => vocabulary.eventNeeds[name]?.included !== "always")
   return { words: [...new Set(rare)].toSorted(), shaping: listShaping(vocabulary, events) }
 }

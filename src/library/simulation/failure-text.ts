@@ -35,6 +35,7 @@ export function describeFailure(
   const fixes = listNeededFixes(failure)
   const shown = fixes.length === 0 ? link : withFixes(link, fixes)
   const { setup } = link.prepared
+  // The setup neither extends `recommended` nor comes from a real cluster's files, so its omitted settings have Kafka's defaults.
   const hasKafkaDefaults = setup.extends === undefined && sourceOf(setup) === undefined
   const ids = formatList(fixes.map(({ id }) => id))
   const violated = finding.violation?.property
@@ -47,13 +48,14 @@ export function describeFailure(
   ]
 }
 
+/** `fixes` are the known bugs that were fixed when the finding showed. This drops each one without whose fix it still shows. */
 function listNeededFixes({ link, finding, fixes }: RunFailure): readonly KnownBug[] {
   let needed = fixes
   for (const { kept } of dropChunks(() => needed)) if (findAgain(link, specWith(kept), finding)) needed = kept
   return needed
 }
 
-/** The same events in a setup that has these fixes. */
+/** Runs the events of a simulation again, in a setup that has the fixes of these bugs. */
 function withFixes({ prepared, cluster }: SimulationLink, bugs: readonly KnownBug[]): SimulationLink {
   const { setup, extras } = prepared
   const config = collectFixes(bugs).reduce<unknown>(

@@ -10,11 +10,14 @@ import type { Origin } from "./run-start.ts"
 import { keyOf, type SimulationSetup } from "./setup.ts"
 import { readWrittenKeys } from "./variants.ts"
 
-/** How often a setup may shrink, by fast-check's bias. That is 2 in the first nine runs, 3 in the next ninety, and so on. */
+/**
+ * How often a setup may shrink. A run picks one count from the list for fast-check's bias, which is 2 in the first nine runs, 3 in
+ * the next ninety, and so on. So the first runs get the smallest setups.
+ */
 const shrinkCounts: Readonly<Record<number, readonly number[]>> = { 2: [9], 3: [0, 1, 9, 9] }
 const laterShrinkCounts = [0, 0, 1, 9]
 
-/** An arbitrary can have very many smaller values. */
+/** Only so many smaller values are considered at a time, because an arbitrary can have very many. */
 const candidatesMax = 6
 
 /** Generated setups repeat, and reading one costs as much as an event. */

@@ -13,9 +13,12 @@ import { packageRoot } from "../../support/package-root.ts"
 import type { Prepared } from "./setup.ts"
 
 export interface Guarantees {
-  /** With the notices of allowed outcomes. What a fault costs by design violates them too, and gets its cause later. */
+  /**
+   * The properties, and the notices of allowed outcomes. They have no exemption for what a fault costs by design, so such a loss
+   * violates them too. Its finding gets that cause later.
+   */
   readonly properties: readonly Property<object>[]
-  /** The same, which exempt what a fault costs. */
+  /** The same properties, but with the exemptions for what a fault costs by design. */
   readonly exempted: readonly Property<object>[]
   readonly chosen: UserChoices
   /** Builds the same cluster with the fixes of known bugs, or with the original rules. It has the exempted properties. */
@@ -34,12 +37,16 @@ function select(prepared: Prepared): Guarantees {
   const checksAll = !builtIn.includes("none") && (builtIn.length === 0 || extras.isFull === true)
   const propertyNames = [...(checksAll ? ["all"] : []), ...named.filter((one) => one !== "none")]
   const chosen = findChoices(prepared)
+  // Under a cause in `allowedLosses`, the entry `affected` exempts only what that cause has cost. The other entries name
+  // properties that are skipped once the fault has happened. `skipped` has only those, and `exempt` adds `affected` for every
+  // cause.
   const skipped: AllowedLosses = mapValues(setup.allowedLosses ?? {}, (entries) =>
     entries.filter((entry) => entry !== "affected"),
   )
   const exempt = mapValues(system.exemptions ?? {}, (_, key) => ["affected", ...(skipped[key] ?? [])])
   const knownBugs = listReleaseBugs({ system, config })
   const scenario = { system, config, knownBugs, allowedLosses: { ...skipped, ...exempt }, chosen }
+  // This is the plan of a search, as `check` has one. `withoutTraces` keeps it from using any stored trace.
   const plan = { ...createPlan(scenario, { propertyNames }), withoutTraces: "all" } as const
   const all = selectPlanProperties(plan, config).filter((one) => one.kind !== "sometimes" || isNotice(one))
   return {
@@ -53,6 +60,7 @@ function select(prepared: Prepared): Guarantees {
 function findChoices({ plan }: Prepared): UserChoices {
   const { system, config, model } = plan.ample
   const name = profileIn(system, config)
+  // `resolveProfile` returns a message if it finds no profile, so a string stands for none.
   const release = name === null ? "" : resolveProfile(packageRoot, name, system)
   const resolved = { config, isChosen: plan.isChosen, ...(typeof release !== "string" && { profile: release.profile }) }
   return findUserChoices(system, resolved, model, [])

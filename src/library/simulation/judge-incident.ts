@@ -47,6 +47,8 @@ export function judgeIncidentFile(
   options: IncidentExpectation,
 ): FileFailure | undefined {
   const trace = candidates[0].trace as IncidentTrace
+  // An event's `impossible` is the reason, or null. `isCutShort` says that such an event, or a cluster that does not settle, has
+  // ended the run.
   const { events, isCutShort } = trace.incident
   const impossible = events.find((event) => event.impossible !== null)
   const isSkipped = options.skipImpossibleSteps && events.some((event) => event.impossible === null)
@@ -94,8 +96,10 @@ function runCheck(trace: IncidentTrace, check: NonNullable<IncidentExpectation["
   }
 }
 
+/** Runs the events of an incident again as a simulation, which is what a user's `check` takes. */
 function toSimulation({ system, config, incident }: IncidentTrace): Simulation {
   const { budgets: _, ...settings } = config as { readonly budgets: unknown }
+  // `isJoined` says that the next event is of the same list. The loop leaves an empty list at the end, which is dropped below.
   const items: string[][] = [[]]
   for (const { text, isJoined } of incident.plan.events) {
     items.at(-1)?.push(text)

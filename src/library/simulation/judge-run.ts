@@ -49,9 +49,12 @@ export function judgeEvents(
       steps.push(step)
       state = after
     }
+  // The empty list stands for the lost records, which matter only for the names of exempt properties. The last argument asks for
+  // the check of liveness.
   const found = judge.finish((whole.at(-1) as AppliedEvent).after, steps, [], known.violations.length === 0)
   // A delayed message can keep a correct cluster busy.
   const isUnsettled = whole.some((one) => one.isUnsettled && one.after.delayed.length === 0)
+  // `shortest: null` says that nobody knows whether a shorter trace has this violation.
   const unsettled = { property: clusterSettles.name, where: {}, steps, length: steps.length, shortest: null }
   return {
     violations: [...known.violations, ...found.violations, ...(isUnsettled ? [unsettled] : [])],
@@ -65,7 +68,7 @@ export const listSteps = (run: readonly AppliedEvent[]): Step[] =>
 
 const settlings = new WeakMap<AppliedEvent, AppliedEvent>()
 
-/** The same run, which ends at rest. */
+/** Adds the steps that let the cluster settle, if a race keeps the run from ending at rest. */
 export function withSettling(run: readonly AppliedEvent[]): readonly AppliedEvent[] {
   const last = run.at(-1) as AppliedEvent
   return isAtRest(last.after) ? run : [...run, cached(settlings, last, () => settleSimulation(last.after))]

@@ -45,10 +45,13 @@ export function attribute(
   listTolerated: (finding: RunFinding) => readonly KnownBug[],
   wantsName: boolean,
 ): Attribution {
+  // The result if known bugs do not explain the finding.
   const itself = { remaining: { finding, fixes: [] } }
   const bugs = listTolerated(finding)
   const control = bugs.length === 0 ? undefined : runControl(link, specWith(bugs))
   if (control === undefined || control.findings.some(isSame(finding))) return itself
+  // The fixes have removed this finding, but the control may have another that a bug had hidden. That one is tried once more, with
+  // the fixes of the bugs that are tolerated for it too.
   for (const other of control.findings) {
     const fixes = [...new Set([...bugs, ...listTolerated(other)])]
     const hidden = findAgain(link, specWith(fixes), other)
@@ -63,6 +66,8 @@ export function attribute(
 export function nameBug(link: SimulationLink, bugs: readonly KnownBug[], finding: RunFinding): RunFinding {
   if (bugs.length === 0) return finding
   const hasSteps = finding.violation !== undefined && finding.property !== clusterSettles.name
+  // `blame` retraces the steps of the violation with the fixes. `confirmBug` checks its result by running the events again, which
+  // also decides if there are no such steps. `scenarioSpec(ids)` describes the setup's own cluster with those bugs fixed.
   const blamed = hasSteps ? blamerOf(link.prepared, bugs)(finding) : finding
   const isRemovedBy = (ids: readonly string[]): boolean => findAgain(link, scenarioSpec(ids), finding) === undefined
   return confirmBug(blamed, bugs, isRemovedBy, hasSteps)

@@ -13,7 +13,8 @@ export const lossesOf = (last: SimulationLink): RunLosses =>
     let link: SimulationLink | undefined = last
     for (; link !== undefined && !watches.has(link); link = link.before) unseen.push(link)
     const watch = (link && watches.get(link)) ?? new LossWatch()
-    // Another branch from that link begins anew.
+    // A watch is mutable, so it is taken from the link at which it stood. Another branch from that link then starts a new watch,
+    // unless an earlier link has one.
     if (link === undefined) watch.see(firstStateOf(unseen.at(-1) as SimulationLink))
     else watches.delete(link)
     for (const one of unseen.reverse()) forEachStep(one, (_, after) => watch.see(after))

@@ -13,7 +13,10 @@ import type { Simulation } from "./simulate.ts"
 
 const branchCount = 4
 
-/** Other branches begin earlier, because the harm can depend on what has happened before the difference. */
+/**
+ * The share of the branches that begin right after the first event with a difference. The others begin earlier, because the harm
+ * can depend on what has happened before the difference.
+ */
 const afterDifferenceProbability = 0.4
 
 const isViolating = (run: Simulation): boolean => showsBug(linkOf(run, "step"))
@@ -26,6 +29,7 @@ export function searchNearDifference(
   chance: Chance,
 ): Simulation {
   const given = listLinks(linkOf(start.start, "step")).length
+  // The first of these links is the start of the generated events. A link's `changedRules` are the rules that have differed in it.
   const links = listLinks(linkOf(run, "step")).slice(given - 1)
   const differing = links.findIndex(({ changedRules }, at) => at > 0 && changedRules.length > 0)
   if (differing < 0 || isViolating(run)) return run

@@ -28,7 +28,7 @@ export function provenanceOf(link: SimulationLink): Provenance | undefined {
   return provenances.get(generated ?? link)
 }
 
-/** For a failure of the user's own assertion, which may expect fewer types of events. */
+/** A hint for a failure of the user's own assertion, which may expect fewer types of events than the default search generates. */
 export const describeSearch = (link: SimulationLink): readonly string[] =>
   provenanceOf(link)?.isDefaultSearch
     ? [

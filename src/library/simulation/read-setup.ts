@@ -47,6 +47,7 @@ export function readSetup(caller: string, given: unknown): SimulationSetup {
   if (extendsScenario(definition)) return fromScenario(caller, buildDefinition(caller, definition))
   const { data, source } = readCluster(caller, definition)
   const { about: _, knownDefects, ...setup } = data
+  // `knownDefects` is another name for `knownBugs`.
   const knownBugs = setup.knownBugs ?? knownDefects
   return { ...setup, ...(knownBugs && { knownBugs }), ...(source && { [sourceKey]: source }) } as SimulationSetup
 }
@@ -54,9 +55,11 @@ export function readSetup(caller: string, given: unknown): SimulationSetup {
 /** The cluster of a scenario as it is written, without its budgets and without what a search varies. */
 function fromScenario(caller: string, scenario: Scenario): SimulationSetup {
   const { system, config, allowedLosses, accepted, failOn, source } = scenario
+  // A scenario from `defineScenario` still has its definition. One from a file has none, so its settings are derived from `config`.
   const definition = definitions.get(config as object)
   if (definition?.vary !== undefined)
     throw new QuorateError("USAGE", `${caller} cannot use vary, because it needs one cluster. Use clusterSetups`)
+  // `added` has the user's own state and actions.
   const { rules, added } = system.extension ?? {}
   const written: AnyDefinition =
     definition && !extendsScenario(definition) ? definition : { config: listStated(scenario) }
@@ -90,8 +93,8 @@ function listProperties(scenario: Scenario): readonly (string | Property<object>
 }
 
 /**
- * The values of a scenario that an empty one of its release lacks. Events can change the others as they need, such as
- * the level of detail.
+ * The values in which a scenario differs from an empty one of the same release, and its profile and topics. The others stay
+ * omitted, so that events can change them as they need, such as the level of detail.
  */
 function listStated({ system, config }: Scenario): object {
   const [profile, path] = [profileIn(system, config), profilePath(system) ?? []]

@@ -49,7 +49,10 @@ const violations = new WeakMap<SimulationLink, readonly ViolatedInSimulation[]>(
 export const listViolations = (link: SimulationLink): readonly ViolatedInSimulation[] =>
   cached(violations, link, () => listOwnFailures(link).flatMap((failure) => decideFailure(failure).violations))
 
-/** Without those that only the fix of a known bug would bring out. */
+/**
+ * The failures of the run itself, without those that show only once a known bug is fixed. The check is not strict, and asks for no
+ * bug's name.
+ */
 const listOwnFailures = (link: SimulationLink): readonly RunFailure[] =>
   judgeSimulation(link, false, false).failures.filter(({ fixes }) => fixes.length === 0)
 

@@ -46,6 +46,8 @@ function findNewReduction(link: SimulationLink, events: readonly PlannedEvent[])
   const end = endOf(link)
   const { reduction } = end.setup
   if (reduction === undefined) return undefined
+  // The reach of an event says what it can change: only the partitions that it names, those on some brokers, the quorum, or
+  // anything. Its `needs` are the brokers without which it cannot run. `past` has the reach of each earlier event.
   const added = events.map((event) => describeReach(event, new EventDraft(end) as unknown as KafkaDraft))
   const reducesFor = [...end.past, ...added]
   const isNamed = (name: string): boolean => end.past.some(({ partitions }) => partitions.includes(name))
@@ -53,6 +55,7 @@ function findNewReduction(link: SimulationLink, events: readonly PlannedEvent[])
     (one) => one.reach === "partitions" && one.needs.length === 0 && one.partitions.every(isNamed),
   )
   const isForeseen = reducesFor.every((one, at) => sameData(one, reduction.events?.[at]))
+  // The model also stays if `findStandIns` finds that its partitions can still stand for all the real ones.
   return changesNothing || isForeseen || findStandIns(reduction, reducesFor).isComplete ? undefined : reducesFor
 }
 
@@ -64,7 +67,7 @@ function applyWithNeeds(link: SimulationLink, parsed: ParsedItem): Simulation {
   return applyItem(rebuild(link, { ...extras, needs }), parsed).cluster
 }
 
-/** The same events in a model with other extras. */
+/** Replays the events of a simulation in a model with other extras. */
 export function rebuild(link: SimulationLink, extras: Extras): SimulationLink {
   function replay(before: SimulationLink, { item, events }: SimulationLink): SimulationLink {
     if (item === undefined) return before

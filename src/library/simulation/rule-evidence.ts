@@ -1,4 +1,4 @@
-// Counts the runs in which a changed rule has made a difference. A pass needs as many of them as one of `check`.
+// Counts the runs in which a changed rule has made a difference. A suite needs as many of them to pass as `check` does.
 
 import type { Step } from "../../engine/index.ts"
 import { followSteps } from "../../engine/walk.ts"
@@ -26,7 +26,10 @@ function listTestedChoices(prepared: Prepared): readonly ChangedRule[] {
 export class RuleEvidence {
   /** By changed rule: the runs with a difference. */
   readonly #runs = new Map<string, number>()
-  /** A rule choice reports no calls, so these runs are compared with the original model. A suite that fails never pays for that. */
+  /**
+   * Unlike a replaced rule, a rule choice does not count its own differences. So `countRuns` compares these runs with the model
+   * that lacks the choice. That waits until then, so a suite that fails never pays for it.
+   */
   #uncompared: { readonly prepared: Prepared; readonly steps: readonly Step[] }[] = []
 
   /** Notes the rules of a run, and counts its differences if it `isEvidence`. */
@@ -47,6 +50,8 @@ export class RuleEvidence {
         const rule = formatChoice(choice)
         if ((this.#runs.get(rule) ?? 0) >= needed) continue
         const { model } = prepared.plan.ample
+        // The setup's own cluster without this choice. If that cannot be built, the run counts as different. Otherwise the
+        // comparison begins at step 0, and one difference is enough.
         const original = guaranteesOf(prepared).context.build(undoChoice(scenarioSpec(), choice))
         this.#count(
           rule,

@@ -40,6 +40,7 @@ export function runBatch(
   { parameters, check, includes, onPass }: Batch,
 ): { readonly seed: number; readonly failed?: FailedRun } {
   let isShrinking = false
+  // The number of the current run. A `path` of fast-check begins with the number of the run at which it starts.
   let number = Number.parseInt(parameters.path ?? "0", 10) - 1
   const holds = fc.property(runs as unknown as fc.Arbitrary<Simulation>, (cluster) => {
     const link = linkOfRun(cluster)

@@ -33,7 +33,10 @@ const count = (counts: Map<string, number>, name: string, more: boolean): unknow
 const listDemanded = (prepared: Prepared): readonly Property<object>[] =>
   selectDemanded(prepared.plan.ample.system, guaranteesOf(prepared).properties, prepared.named)
 
-/** Situations cost time at each step, so only those of the main guarantees are looked for besides. */
+/**
+ * The properties whose situations are counted. A situation costs time at each step, so one that is evaluated only on demand (not
+ * `isCounted`) is looked for only if its property is demanded.
+ */
 const listCounted = (prepared: Prepared): readonly Property<object>[] => [
   ...new Set([...guaranteesOf(prepared).properties.filter(isCounted), ...listDemanded(prepared)]),
 ]
@@ -112,6 +115,7 @@ export class RunCounts {
     if (this.#events.size === 0) return [{ kind: "noStep" }]
     if (properties.length === 0 && !hasCheck) return [{ kind: "noProperty" }]
     const reports = [...this.#had].map(([name, exercisedRuns]) => ({ name, exercisedRuns }))
+    // Only a main guarantee has a `title`.
     const main = properties.filter(({ title }) => title !== undefined).map(({ name }) => name)
     // A suite that names nothing must exercise at least one main guarantee, or say under `cover` what it is about.
     const isIdle = Object.keys(this.#cover).length === 0 && main.every((name) => !this.#had.get(name))
@@ -146,7 +150,10 @@ export class RunCounts {
   }
 }
 
-/** A wrong rule may have an effect at only one of the levels of detail that the runs had. */
+/**
+ * The doubts about deliberately wrong rules that no step can use. A rule may have an effect at only one of the levels of detail
+ * that the runs had, so it is doubted only if it is idle in every setup that has it. The name of such a doubt is `id=value`.
+ */
 function findIdleEverywhere(setups: readonly Prepared[]): readonly Doubt[] {
   const idle = setups.map(({ plan: { ample } }) => findIdleSettings(ample.system, ample.config))
   const effective = setups.flatMap(({ plan: { ample } }, at) =>
@@ -175,6 +182,7 @@ const internalTopics = Object.values(internalTopicKeys) as readonly string[]
 function findIdleTransactions({ plan }: Prepared, happened: readonly string[]): readonly Doubt[] {
   const keys = Object.keys(partAt(plan.ample.config, ["transactions"]) ?? {})
   const key = keys.find((one) => !internalTopics.includes(one) && plan.isChosen(["transactions", one]))
+  // The events of transactions are those that need the setting `transactions.interactive`.
   const isUsed = happened.some(
     (name) => plan.description.vocabulary.eventNeeds[name]?.settings?.({})["transactions.interactive"],
   )

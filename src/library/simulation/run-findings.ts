@@ -18,7 +18,10 @@ export const isUnexplained = ({ cause }: RunFinding): boolean => cause.kind === 
 
 const byLink = new WeakMap<SimulationLink, readonly RunFinding[]>()
 
-/** No known bug is named yet. */
+/**
+ * The findings of a simulation up to this link. One that a known bug causes is still unexplained here, because `known-bugs.ts`
+ * names bugs later.
+ */
 export const findingsOf = (link: SimulationLink): readonly RunFinding[] =>
   cached(byLink, link, () => {
     const { prepared } = link
@@ -47,6 +50,8 @@ export function explainRun(
   const whole = withSettling(run)
   const steps = listSteps(whole)
   const states = [cluster.model.initial].concat(...whole.map((one) => one.states))
+  // With `"none"` among its properties, a setup gets only the findings about those that it checks. A finding without a `violation`
+  // is a harmed record.
   const isChecked = ({ property, violation }: RunFinding): boolean =>
     violation !== undefined
       ? violations.some((one) => one.property === property)

@@ -38,6 +38,7 @@ export const unvaried: Variation = { parts: [] }
 /** An event that is no repair. */
 export interface EventKind {
   readonly name: string
+  /** The hash of its name, from which `chance.shuffled` derives its random number. */
   readonly hash: number
   readonly weight: number
   /** Whether it is possible at the start. The others need something else first, and some are possible for a moment only. */
@@ -66,7 +67,10 @@ export class RunStarts {
     this.#isFull = isFull
   }
 
-  /** A value is no plausible guess if the events of the origin are impossible with it. */
+  /**
+   * Picks one of the two values of the origin's guess, if it has one. It picks none if the origin cannot start with the other
+   * value, for example because its events are impossible then.
+   */
   drawGuess(origin: Origin, chance: Chance): Pick<Variation, "guessed"> {
     const { guess } = (isSimulation(origin) ? linkOf(origin, this.#caller).prepared : prepare(origin, noExtras)).plan
       .ample
@@ -84,6 +88,7 @@ export class RunStarts {
   }
 
   #newDrawer(setup: SimulationSetup, all: readonly Variant[]): (chance: Chance) => Variation {
+    // The factor for the weights of the variants that are about the quorum.
     const quorumFactor = weighQuorum(setup, readWrittenKeys(setup))
     const variations = new Map<Variant, Variation>()
     return (chance) => {
@@ -151,6 +156,7 @@ export function withGuess(origin: Origin, { guess, isDefault }: NonNullable<Vari
   const guessedOf = (one: Simulation): Map<boolean, Simulation> => cached(guessedSimulations, one, () => new Map())
   return cached(guessedOf(origin), isDefault, () => {
     const { before, item } = linkOf(origin, "simulate")
+    // If the simulation before this one has been built with the same value, one more step is enough. Otherwise all events run again.
     const earlier = before && guessedOf(before.cluster).get(isDefault)
     const next = earlier && step(earlier, item as never)
     return next === undefined || next.result.outcome === "impossible"
@@ -175,6 +181,7 @@ function describeStart(start: Simulation, weights: Weights): RunStart {
     const name = nameOfWord(word)
     const weight = weights[name]
     if (weight === undefined || repairs.includes(name)) return []
+    // An event is about the quorum if it needs a finer level of detail, or if it takes a SERVER as an argument.
     const isOfQuorum = needsOf(vocabulary, word).grain !== undefined || word.usage.includes("SERVER")
     return { name, weight, hash: hashName(name), isReady: offers(name).length > 0, isOfQuorum }
   })

@@ -37,11 +37,14 @@ export interface RunVerdict {
 export function judgeSimulation(link: SimulationLink, strict: Strictness, wantsNames: boolean): RunVerdict {
   const provenance = provenanceOf(link)
   const { given, wanted = [] } = provenance ?? {}
+  // The user's own events are judged first, if there are any. A link without `before` is the start.
   const ofGiven = given?.before && judgeAs(given, findingsOf(given), () => "given", strict, wantsNames)
   if (ofGiven?.failures.length) return ofGiven
   const { words } = link.prepared.plan.description.vocabulary
+  // `spends` names the budgets of an event, which are also the names of the losses that it causes beyond the guarantee.
   const ownFaults = words.flatMap((word) => (wanted.includes(nameOfWord(word)) ? word.spends : []))
-  // A search fails for the losses of a static quorum, because a dynamic one does not have them.
+  // What a static quorum loses with a disk always counts as the user's own, and so fails a search. A dynamic quorum, which Kafka
+  // recommends, does not have that loss.
   const isOwn = ({ cause }: Finding): boolean =>
     cause.kind === "beyond-guarantee" && [...ownFaults, "staticVoterDiskLosses"].includes(cause.loss)
   const findings = findingsOf(link).map((one) => (provenance ? withGeneratedWeakness(one, provenance) : one))
@@ -98,7 +101,7 @@ export const listNotices = (link: SimulationLink): readonly RunFinding[] =>
     records: [],
   }))
 
-/** A report has no steps, because people print it. */
+/** Leaves out the violation and its steps, because people print a report. */
 export const withoutSteps = ({ property, says, cause, isInternal, fix }: Judged): Judged => ({
   property,
   says,
@@ -118,7 +121,7 @@ export function decideFailure({
   const isNameless = isUnexplained(finding) && fixes.length === 0
   const named = isNameless ? nameBug(link, listBugs(link).filter(fails), finding) : finding
   const report = decide({ ...policy, findings: [{ ...withoutSteps(named), where: named.violation?.where ?? {} }] })
-  // A strict check accepts nothing.
+  // A strict check accepts nothing, so its violations lose `accept`, the line with which a setup would accept them.
   const isStrict = typeof policy.strict === "function" && policy.strict(named)
   return isStrict ? { ...report, violations: report.violations.map(({ accept: _, ...rest }) => rest) } : report
 }

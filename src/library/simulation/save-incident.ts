@@ -32,7 +32,10 @@ export function saveIncident(cluster: AnySimulation, folder: string): string {
   return writeIncident(link, folder, { violated: findViolatedProperty(link), needsCheck: false })
 }
 
-/** `needsCheck` says that only a test's own check fails on it. */
+/**
+ * Writes the file, and returns its path. `needsCheck` says that the run violates no property, and that only a test's own check
+ * fails on it.
+ */
 export function writeIncident(
   link: SimulationLink,
   folder: string,
@@ -40,6 +43,7 @@ export function writeIncident(
 ): string {
   const { events } = link.cluster
   if (events.length === 0) throw new QuorateError("USAGE", "saveIncident: expected a cluster after at least one event")
+  // `cluster-settles` is a check of simulations, and no property that a file can name.
   const property = violated === clusterSettles.name ? undefined : violated
   const { setup, plan } = link.prepared
   const { system } = plan.ample
@@ -74,7 +78,8 @@ function describeCluster({ prepared: { plan }, cluster: { events } }: Simulation
   const { baseline, config: differing } = toStoredForm(system.name, config)
   const { budgets: _, ...settings } = differing
   const keys = { model: system.name, baseline, config: settings }
-  // A replay adds what the events seem to need, unless the file has a value there, even that of the baseline.
+  // A replay adds the settings that its events seem to need, unless the file has a value there, even that of the baseline. So this
+  // builds the cluster as a replay would, and pins each value in which that differs from the simulation's.
   const file = readIncidentFile(createDocument({ ...keys, events }, "saveIncident"), plan.options.systems)
   const replayed = configOf(planIncident(file, { ...plan.options, needs: undefined, reducesFor: undefined }))
   const pinned = listDifferences(config, replayed).filter(([key]) => key !== "budgets")

@@ -13,7 +13,7 @@ export interface SizeRanges {
   readonly brokers?: Range
   /** The default of topics without their own. It is never more than the brokers. */
   readonly replicationFactor?: Range
-  /** Likewise. It is never more than the replication factor. */
+  /** The default of topics without their own. It is never more than the replication factor. */
   readonly minInsyncReplicas?: Range
   /** KRaft's controllers, or ZooKeeper's servers. */
   readonly voters?: Range
@@ -40,7 +40,7 @@ export interface KafkaLimits {
   readonly leastReplicas: Limit | undefined
   /** The smallest own replication factor of a topic whose min.insync.replicas varies. */
   readonly mostInSync: Limit | undefined
-  /** Whether both vary in some topic. */
+  /** Whether the replication factor and min.insync.replicas both vary in some topic, so that the first limits the second. */
   readonly areLinked: boolean
 }
 
@@ -62,6 +62,7 @@ export function findKafkaLimits(kafka: unknown): KafkaLimits {
       }))
       .filter(({ value }) => Number.isInteger(value))
       .toSorted((a, b) => a.value - b.value)
+  // Spare brokers can be added during a run. A list of broker ids includes them, and the number `brokers` does not.
   const spare = Number(partAt(kafka, ["spareBrokers"]) ?? 0)
   const brokers = countBrokers(kafka, spare)
   const fixedIn = (key: string) => lacking(key).length === 0 && { [key]: ascending(topics, key)[0]?.says ?? "no topic" }
@@ -112,6 +113,7 @@ export function findConflict(given: SizeRanges, limits: KafkaLimits): string | u
   const linked = limits.areLinked ? inSync : undefined
   const needsBrokers = "each replica needs a broker of its own"
   const needsReplicas = "min.insync.replicas is never more than the replicas"
+  // In each pair, neither end of the first range may be above the same end of the second.
   const pairs = [
     [replicas, brokers ?? exactly(limits.brokers), needsBrokers],
     [exactly(limits.leastBrokers), brokers, needsBrokers],

@@ -45,7 +45,10 @@ export interface SimulationSetup<Name extends SimulatedModel = SimulatedModel>
   readonly properties?: readonly (string | Property<NoInfer<StateOf<Name>>>)[]
 }
 
-/** For what a setup has from a cluster's files. A symbol stays with each copy of the setup, and out of each saved file. */
+/**
+ * The key under which a setup keeps what else was read from a real cluster's files. It is a symbol, so a spread copies it, and a
+ * saved file omits it.
+ */
 export const sourceKey = Symbol("source")
 
 export const sourceOf = (setup: SimulationSetup): ClusterSource | undefined =>
@@ -65,7 +68,10 @@ export interface Prepared {
   readonly failOn: readonly string[]
 }
 
-/** The keys that describe the cluster. They have no level of detail, so that an event can ask for a finer one. */
+/**
+ * The keys that describe the cluster, with the default topic. No level of detail is added, so that an event can ask for a finer
+ * one.
+ */
 export function toWrittenKeys(setup: SimulationSetup): { readonly model: string; readonly config: unknown } {
   const { model, extends: base, config = {}, leader } = setup
   const hasTopics = model === "zookeeper" || partAt(config, ["kafka", "topics"]) !== undefined
@@ -101,6 +107,7 @@ export const keyOf = (setup: unknown): string => JSON.stringify(setup, identify)
 const cacheKeyOf = (setup: SimulationSetup, extras: Extras): string => keyOf([setup, extras, sourceOf(setup)])
 
 function remember(key: string, prepared: Prepared): Prepared {
+  // A map keeps the order of insertion, so deleting the key first makes it the newest.
   recent.delete(key)
   recent.set(key, prepared)
   const [oldest = key] = recent.keys()
@@ -128,7 +135,10 @@ export function prepareForEvents(setup: SimulationSetup, events: readonly Planne
   return isSmall(prepared) ? remember(key, { ...prepared, extras }) : remember(ownKey, prepared)
 }
 
-/** A simulation reads its setup again when an event needs a larger model. By then the caller may have changed its own. */
+/**
+ * Copies a setup deeply, apart from its functions. A simulation reads its setup again when an event needs a larger model, and by
+ * then the caller may have changed the original. Spreading `data` first keeps `sourceKey`, which JSON drops.
+ */
 function copyOf({ rules, properties, actions, ...data }: SimulationSetup): SimulationSetup {
   if (!Array.isArray(properties ?? []))
     throw new QuorateError("USAGE", `simulate: properties: expected a list, found ${JSON.stringify(properties)}`)
@@ -152,6 +162,8 @@ function build(setup: SimulationSetup, extras: Extras): Prepared {
   const { generated = [] } = extras
   // Counting `crash-controller` as used selects a level of detail with separate controllers.
   const used = [...extras.words, ...(hasQuorumRule(setup) || countsControllers(setup) ? ["crash-controller"] : [])]
+  // The events that the model must be able to take later. A full search also offers all others as `optionalWords`, which the model
+  // gets only if they need no finer level of detail and no missing setting.
   const laterWords = vocabulary.words.filter((word) => {
     const [name, { included }] = [nameOfWord(word), needsOf(vocabulary, word)]
     return included === "always" || generated.includes(name) || (included === "onceUsed" && used.includes(name))

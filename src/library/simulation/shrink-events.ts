@@ -18,6 +18,7 @@ const simpler: Readonly<Record<string, string>> = {
   "lose-disk": "restart",
 }
 
+/** Each prefix, then the items without chunks of them, and then each list without one event, or split into single events. */
 export function* listShorter(items: Items): Iterable<Items> {
   for (let length = 1; length < items.length; length += 1) yield items.slice(0, length)
   for (const { kept } of dropChunks(() => items)) yield kept
@@ -39,7 +40,10 @@ const listEvents = (items: Items) =>
     })),
   )
 
-/** Without each race. Then with a list in its place, or with a race that names less. */
+/**
+ * First without each race. Then with a list in place of a race, which joins its event to the next item, or with a race that names
+ * its steps less exactly.
+ */
 export function* listWithSimplerRaces(items: Items): Iterable<Items> {
   const raced = listEvents(items).flatMap((one) => {
     const { plain, race } = splitRace(one.event)
@@ -75,7 +79,7 @@ export function* listSimpler(items: Items, isGenerated: (name: string) => boolea
   }
 }
 
-/** More would try nearly the same again. */
+/** The limit on the renamings that are tried, because further ones would be nearly the same again. */
 const renamingsMax = 24
 
 /**
@@ -94,6 +98,8 @@ export function* listRenamed(
   let count = 0
   for (const sources of listArrangements(used, ids.length)) {
     if (count++ === renamingsMax) return
+    // `sources[i]` is the old id that becomes `ids[i]`. A race's field and id are separate parts, so joining them leaves a space
+    // after `=`, which is removed.
     const rename = (part: string | number) => (typeof part === "string" ? part : ids[sources.indexOf(part)])
     const renamed = events.map((list) =>
       list.map((parts) => parts.map(rename)).filter((parts) => !parts.includes(undefined)),
@@ -106,6 +112,7 @@ export function* listRenamed(
 
 /** The words of an event, with its brokers, or an ensemble's servers, as numbers. */
 function splitIds(event: ParsedEvent): readonly (string | number)[] {
+  // An event that is written as a step of the model stays as it is.
   if (event.step !== undefined) return [event.text]
   const name = nameOfWord(event.word)
   const placeholders = event.word.usage.split(" ").slice(1)
@@ -124,6 +131,7 @@ function splitRaceIds(race: Race | undefined): readonly (string | number)[] {
   return start === undefined ? [text].filter(Boolean) : [start, Number(id)]
 }
 
+/** Every ordered selection of `length` distinct items. */
 function* listArrangements(items: readonly number[], length: number): Iterable<readonly number[]> {
   if (length === 0) yield []
   else

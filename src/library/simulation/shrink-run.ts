@@ -58,6 +58,7 @@ export function* listSmallerRuns(source: RunSource, failing: GeneratedRun): Iter
   ): IterableIterator<GeneratedRun> {
     for (const candidate of candidates) {
       const value = rerun(known, candidate)
+      // The set grows only if this run is new. Different candidates can give the same run, because impossible events are left out.
       if (seen.size < seen.add(keyOf([value.setup, value.events])).size) yield { value, context }
     }
   }
@@ -87,6 +88,7 @@ export function* listSmallerRuns(source: RunSource, failing: GeneratedRun): Iter
     for (let run = 0; run < newRuns.each; run += 1) yield drawIn(less, variation, chance)
 }
 
+/** The candidates that have the same events with the broker or server ids of another cluster. */
 function fitTo({ start }: RunStart, items: Items): Iterable<Items> {
   const { vocabulary } = linkOf(start, "step").prepared.plan.description
   return listRenamed(items, listIds(start), (text) => parseEvent(vocabulary, text))

@@ -90,7 +90,7 @@ export function step<Name extends SimulatedModel>(
 ): Simulation<Name> {
   const link = linkOf(cluster, "step")
   const key = JSON.stringify(event)
-  // `fc.commands` asks whether an event is possible, and then applies it.
+  // The last result is kept, because `fc.commands` first asks whether an event is possible, and then applies the same one.
   if (link.last?.key !== key) link.last = { key, next: asUsageError(() => advance(link, event as Item)) }
   return link.last.next as Simulation<Name>
 }

@@ -73,6 +73,7 @@ export class SuiteJudge {
 
   #count(link: SimulationLink, { tolerated, ofKnownBug }: RunVerdict, run: number): void {
     this.#note(link, tolerated)
+    // A notice about lost records is left out, because the tolerated findings name those losses by their cause.
     const notices = listNotices(link).filter(({ property }) => !isAboutLoss(property))
     const losses = [
       ...tolerated.flatMap(({ cause }) => ("loss" in cause ? { name: cause.loss, says: describeCause(cause) } : [])),

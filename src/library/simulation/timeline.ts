@@ -19,7 +19,7 @@ export function timelineOf(cluster: AnySimulation): string {
   return describeRun(link, findViolatedProperty(link))
 }
 
-/** The same about one violated property, or about none. */
+/** The timeline of a simulation with the violation of one property, or of none. Its last line is the setup and the events as JSON. */
 export function describeRun(link: SimulationLink, property: string | undefined): string {
   const { prepared } = link
   const { events } = link.cluster
@@ -42,6 +42,7 @@ export const listSetupNotes = ({ plan }: Prepared): readonly string[] => plan.am
 /** The timeline and the ending of an incident. */
 export function incidentText(trace: IncidentTrace): string {
   const { model, system, incident } = trace
+  // A run without `states` shows one line for each event, instead of its steps.
   const lines =
     incident.states === undefined
       ? incident.events.map(formatDigest)
@@ -49,7 +50,10 @@ export function incidentText(trace: IncidentTrace): string {
   return [...lines, ...describeEnding(incident, system.name !== "zookeeper")].join("\n")
 }
 
-/** A file's events may need less detail than those that a test could have generated. */
+/**
+ * The keys of a setup, with its level of detail unless that is the coarsest. The model may be finer than its events need, because
+ * it was built for all that the test could have generated. An incident file with only those events would not get that level.
+ */
 function withGrain({ prepared: { setup, plan } }: SimulationLink): object {
   const keys = toWrittenKeys(setup)
   const path = plan.description.vocabulary.grain.key.split(".")

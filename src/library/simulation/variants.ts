@@ -37,6 +37,7 @@ export interface Variant {
   readonly focus?: string
 }
 
+/** The keys with which a user describes a client. If one of them is written, no variant changes that client. */
 const ofProducer = ["kafka.acks", "kafka.clients", "kafka.producers", "transactions"]
 const ofConsumer = ["kafka.consumer", "kafka.clients", "transactions"]
 
@@ -64,6 +65,7 @@ const severalDisks = forRules({ set: { "kraft.directoryAssignment": "reported" }
 const severalDirectories = forRules({ set: { "kafka.logDirectories": 3 } })
 const spareBroker: VariantPart = { set: { "kafka.spareBrokers": 1 }, unless: ["kafka.brokerIds", "kafka.racks"] }
 const growingTopic: VariantPart = { set: { "kafka.topics": { orders: { expandsTo: 2 } } } }
+/** The first replica is on the second broker, because `startIndex` counts from 0. */
 const secondLeader: VariantPart = { set: { "kafka.topics": { orders: { startIndex: 1 } } }, unless: ["leader"] }
 const missingTopic: VariantPart = { set: { "kafka.topics": { orders: {}, payments: { exists: false } } } }
 /** Many bugs need a broker without a replica, or the move of an only replica. A property that the user has named may need more replicas. */
@@ -73,8 +75,16 @@ const singleReplica = forRules({
   accepts: "singleReplica",
 })
 const one = (path: string, value: unknown): VariantPart => ({ set: { [path]: value } })
+/**
+ * `settled` is a stable cluster whose brokers have started together. In `restarted`, the first broker has started last, and leads
+ * nothing.
+ */
 const startAt = (start: string): VariantPart => ({ set: { start }, unless: ["leader"] })
 
+/**
+ * A variant with separate KRaft controllers, as the grains `raft` and `voters` have them. `spare` controllers can join during a
+ * run.
+ */
 const quorum = (weight: number, grain: string, controllers: number, spare?: number): Variant => ({
   weight,
   isAboutQuorum: true,
@@ -96,6 +106,7 @@ const shortLog = (snapCount: number, commitLogCount: number): VariantPart => ({
   set: { "zookeeper.snapCount": snapCount, "zookeeper.commitLogCount": commitLogCount },
   levels: ["server"],
 })
+/** A network partition may keep or drop the messages in flight. */
 const eitherWay = one("inFlight", "either")
 
 const plain = [plainProducer, withoutRebalance, withoutAutoCreation, severalDirectories]
@@ -185,6 +196,8 @@ function isAboutRules(
 ): boolean {
   const system = systems.find(({ name }) => name === model)
   const isSetting = (labels: object): boolean => Object.values(labels).includes("setting")
+  // Each value of a rule choice has a label: `current` for the newest release, `setting` if a user can choose it, or another such
+  // as `older` or `wrong`. The current value of a choice that has a `setting` value is only a setting too.
   const writesRule = (system ? ruleChoices(system) : []).some(({ id, labels = {} }) => {
     const label = labels[String(written(id))]
     return label === "current" ? !isSetting(labels) : label !== undefined && label !== "setting"
@@ -199,6 +212,7 @@ export function withParts(setup: SimulationSetup, parts: readonly VariantPart[])
     (all, [path, value]) => withValue(all, path.split("."), value),
     setup.config ?? {},
   )
+  // The entry `affected` accepts only what that cause has cost.
   const losses = parts.flatMap(({ accepts }) => (accepts === undefined ? [] : [[accepts, ["affected"]]]))
   const accepted = losses.length > 0 && { allowedLosses: { ...Object.fromEntries(losses), ...setup.allowedLosses } }
   return { ...setup, config, ...accepted } as SimulationSetup

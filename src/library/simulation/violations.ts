@@ -34,7 +34,10 @@ function refuseGuessedPass(link: SimulationLink): void {
   assertPass(report, () => describeUndecided("violationsOf", report))
 }
 
-/** With the guess's other value. It is no plausible one if the events are impossible with it. */
+/**
+ * The violations of the same events with the guess's other value. There are none if the events are impossible with it, because
+ * that value is then not plausible.
+ */
 function listViolationsWith(cluster: Simulation, guess: Guess): readonly ViolatedInSimulation[] {
   try {
     return listViolations(linkOf(withGuess(cluster, { guess, isDefault: false }), "violationsOf"))

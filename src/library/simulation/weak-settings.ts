@@ -22,6 +22,7 @@ export function drawAimedRun({ start, weights }: RunStart, hasRaces: boolean, st
     [strict, failOn].some((one) => isStrictAbout(one, { property: loss, cause: { kind: "weak-setting", loss } }))
   const isAllowed = (event: string): boolean =>
     weights[event.split(" ")[0] ?? ""] !== undefined && (hasRaces || !event.includes(" until "))
+  // A script is a fixed list of events (`items`) that makes one weak setting (`loss`) do its harm in this cluster.
   const script = listWeakScripts(kafka, state).find(({ loss, items }) => fails(loss) && items.flat().every(isAllowed))
   return (script?.items ?? []).reduce(stepIfPossible, start)
 }

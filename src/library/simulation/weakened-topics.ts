@@ -10,10 +10,12 @@ import { partAt } from "../../support/validate.ts"
 import { endOf, type SimulationLink } from "./links.ts"
 import type { Provenance } from "./provenance.ts"
 
+/** The weak settings that a request about a topic can bring. */
 const ofTopics: readonly LossName[] = ["singleReplica", "minIsrOne", "automaticUncleanElections"]
 
 const isWeakening = (event: string): boolean => /^(set-min-isr|allow-unclean|remove-replica|reassign)/.test(event)
 
+/** What the guarantee covers, for the report. */
 const bound = "a topic protects its records only while it keeps its replicas and its settings"
 
 /** The same finding of a generated run, with another cause if only the generated events have brought its weak setting. */

@@ -92,6 +92,8 @@ export function resolveBasicWeights(caller: string, { plan }: Prepared, given: G
 /** Every event that the model of this cluster has an action for. */
 export function resolveFullWeights(caller: string, { plan }: Prepared, given: GivenWeights): Weights {
   const possible = new Set(plan.ample.model.actions.filter(hasChoices).map(({ name }) => name))
+  // `laterWords` are the events for which the model was built. One is left out if it stands for actions of which none has a choice
+  // in this cluster.
   const names = (plan.description.laterWords ?? [])
     .filter(({ actions }) => actions.length === 0 || actions.some((name) => possible.has(name)))
     .map(nameOfWord)

@@ -61,8 +61,9 @@ export function checkPlan(document: ClusterDocument, options: PlanCheckOptions):
     new PlanChecker(readPlanFile({ ...document, data }, options.systems, options.folder), options)
   const first = read(document.data)
   const { guess } = first.cluster
+  // The guess is a replication factor. Its first value is the one that the cluster has, and no other may exceed the brokers.
   const values = (guess?.values ?? []).slice(1).filter((value) => Number(value) <= first.cluster.brokers.length)
-  // Only the last check may use up a time limit.
+  // With a time limit, `options.races` can be unlimited. So the other values get the usual number of races, and are checked first.
   const others = values.map((value) => guess && read(stateGuess(document.data, guess, value)).check(usualRaces))
   const possible = others.flatMap((one) => (one === undefined || one.assessment.refused ? [] : one))
   const checked = first.check(options.races ?? usualRaces)
@@ -93,7 +94,8 @@ class PlanChecker {
       config: this.cluster.config,
       root: options.root,
     })
-    // Known bugs follow the rule for searches. But no record may be lost, even where Kafka's guarantee has ended.
+    // With `faults: "search"`, a known bug that no release fixes is tolerated. A loss beyond Kafka's guarantee would be tolerated
+    // too, so `strict` makes it fail unless the file accepts it.
     const strict = (finding: Finding): boolean =>
       options.strict?.(finding) === true ||
       (finding.cause.kind === "beyond-guarantee" && !accepted.losses?.includes(finding.cause.loss))
@@ -111,7 +113,10 @@ class PlanChecker {
   readonly #fails = ({ requirement, cause }: Harm): boolean =>
     findTolerance({ property: requirement, says: "", cause }, this.#rule) === undefined
 
-  /** Checks some steps. After a known bug that does not fail the check, it begins again with that bug fixed. */
+  /**
+   * Checks the plan with these items and further settings. After a known bug that does not fail the check, it begins again with
+   * that bug fixed. With `isHasty`, it tries no failure if the plan fails without one.
+   */
   #attempt(items: readonly PlacedItem[], settings: readonly Override[], races: number, isHasty: boolean) {
     const { seed = 1, shouldStop = () => false } = this.#options
     const tolerated: PlanFinding[] = []
@@ -152,6 +157,7 @@ class PlanChecker {
       return findBreach(listRunsOf(expandPlan(cluster, plan.items), harm, cache), harm) === undefined
     }
     const ids = bugs.map(({ id }) => id)
+    // The bug to blame is the last of the shortest prefix whose fixes remove the harm.
     return ids.length > 0 && isRemovedBy(ids) ? bugs[findShortestPrefix(ids, isRemovedBy) - 1] : undefined
   }
 

@@ -46,6 +46,7 @@ export interface PlanCluster {
   readonly voterOf: ReadonlyMap<number, number>
   readonly racks: ReadonlyMap<string, readonly Server[]>
   readonly rackOf: ReadonlyMap<number, string>
+  /** The servers whose storage does not survive a restart. */
   readonly ephemeral: readonly Server[]
   readonly topics: readonly PlanTopic[]
   readonly guess: Guess | undefined
@@ -66,6 +67,7 @@ export function resolvePlanCluster(file: PlanFile, options: IncidentOptions): Pl
     [voterKind, (kraft ?? zookeeper)?.racks],
   ] as const)
     for (const [rack, ids] of Object.entries(byName ?? {})) {
+      // The controller of a combined node is in its rack as a broker already.
       const own = ids.filter((id) => kind === "broker" || ![...voterOf.values()].includes(id))
       racks.set(rack, [...(racks.get(rack) ?? []), ...own.map((id): Server => ({ kind, id }))])
     }
@@ -87,6 +89,7 @@ export function resolvePlanCluster(file: PlanFile, options: IncidentOptions): Pl
   })
   const internal = listInternalTopics(config, brokers, source, (key) => read.isChosen(["transactions", key]))
   const { system } = file.asIncident
+  // Only the written values under `kafka` are doubted if they have no effect. Those of the other sections are left out.
   const isOfGrain = ({ path: [section] }: { readonly path: readonly unknown[] }): boolean => section !== "kafka"
   const written = listWrittenValues(system, config, read).filter((one) => !isOfGrain(one))
   return {
@@ -119,7 +122,10 @@ const weakAcks: ReportedDoubt = {
   says: "a plan is checked with acks=all. With the acks that you have set, any change of the leader can lose records",
 }
 
-/** Consecutive brokers. It only names and counts partitions, because a check tries every assignment. */
+/**
+ * An assignment to consecutive brokers, for a topic whose replicas are not listed. It only names and counts the partitions,
+ * because a check tries every assignment.
+ */
 const spread = (brokers: readonly number[], partitions: number, factor: number): readonly (readonly number[])[] =>
   Array.from({ length: partitions }, (_, at) =>
     upTo(factor).map((n) => brokers[(at + n - 1) % brokers.length] as number),
@@ -144,6 +150,7 @@ function listInternalTopics(
       doubts.push({ kind: "realCluster", says })
       continue
     }
+    // `__transaction_state` has no unclean election, even if the cluster allows them.
     const isUnclean = key === "offsetsTopic" && config.kafka.uncleanElection === "on"
     const assignment = replicas ?? spread(brokers, partitions, replicationFactor)
     topics.push({

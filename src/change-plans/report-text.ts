@@ -61,6 +61,8 @@ export const describeViolations = (
 export function describeScope({ report, assessment, seed }: PlanCheck): readonly string[] {
   const { plan, notRequired, withoutPlan, runs, races, kinds, isComplete, failures } = assessment
   const isPass = markOf(report.verdict) === "✓"
+  // The first harm to each requirement. An offline partition takes no write either, so `writable` is left out at a step that
+  // breaks `readable`.
   const worst = (harms: readonly Harm[]): readonly Harm[] =>
     harms.filter(
       (harm, at) =>
@@ -77,6 +79,7 @@ export function describeScope({ report, assessment, seed }: PlanCheck): readonly
       ? `Sampled: failures between messages, in ${formatCount(races, "run")} (seed ${seed}).`
       : "Not tried: failures between messages."
   return [
+    // The headline of an undecided check has the first doubt already.
     ...describeDoubts({ doubts: report.doubts.slice(markOf(report.verdict) === "?" ? 1 : 0) }),
     ...report.tolerated.map(
       ({ because, says, cause }) => `${because === "accepted" ? "Accepted" : "Also"}: ${says}. ${describeCause(cause)}`,

@@ -39,6 +39,7 @@ export function describeHarm(plan: ChangePlan, harm: Harm, run?: Run): string {
   if (requirement === "quorum") return `${premise}, the quorum cannot commit${because}`
   if (harm.isOfMetadata) return `${premise}, the quorum loses committed metadata`
   const isPlaced = plan.cluster.topics.some(({ name, isPlaced }) => isPlaced && name === placement.topic)
+  // A partition's name is meaningful only if its brokers are known: the user has listed them, or it is on all brokers.
   const isAlone = placement.replicas.length === plan.cluster.brokers.length && placement.count > 0
   const name =
     isPlaced || isAlone ? placement.name : `a partition of ${topicOf(placement.name)} on brokers ${placement.replicas}`
@@ -52,6 +53,7 @@ export function describeHarm(plan: ChangePlan, harm: Harm, run?: Run): string {
     : `${premise}, ${name} ${one}${because}`
 }
 
+/** The clause that says which servers or replicas are missing in a run. For a harm to the quorum, it names only voters. */
 function explain(run: Run, isOfQuorum: boolean): string {
   const { brokers, nodes, settings, replicas } = run.slice
   const state = stateOf(run)
@@ -120,6 +122,7 @@ export const formatItem = (item: PlanItem): string => (typeof item === "string" 
 
 export function describeProposal({ changes, runs }: Proposal): string {
   const [first = "", ...rest] = changes
+  // If every change adds the same wait, the sentence says that once and lists the steps.
   const verb = /^add "wait[^"]*" before /.exec(first)?.[0] ?? ""
   const steps = changes.map((one) => one.slice(verb.length))
   const isAlike = verb !== "" && rest.every((one) => one.startsWith(verb))

@@ -35,7 +35,7 @@ export function applyEvent<S extends object>(
 export const hasValues = (choice: unknown, wanted: Readonly<Record<string, unknown>>): boolean =>
   Object.entries(wanted).every(([key, value]) => sameData((choice as typeof wanted)[key], value))
 
-/** Cuts links in both directions. The action `CutLink` would need a step for each. */
+/** Cuts links in both directions. It changes `links` directly, because the action `CutLink` would need a step for each. */
 export function withCuts(driverState: DriverState, isCut: (a: ProcessName, b: ProcessName) => boolean): DriverState {
   const { state } = driverState
   const links = Object.entries(state.links).map(([link, works]) => {
@@ -67,7 +67,7 @@ const restartActions = {
   withoutTail: "RestartBrokerWithoutTail",
 } as const
 
-/** Brokers that are down start again. A broker without records has nothing to lose. */
+/** Starts brokers that are down. The model lets only a broker with records lose any, so another one gets a plain restart instead. */
 export function restartBrokers(
   driver: ClusterDriver,
   driverState: DriverState,

@@ -53,7 +53,10 @@ const startOf = <S extends object>(model: Model<S>): DriverState<S> => ({
   trail: null,
 })
 
-/** The one place where the type of a state is hidden. Events need only what every cluster has. */
+/**
+ * Builds a driver. This is the one place where the type of a state is hidden, because events need only what every cluster has. The
+ * model has one broker for each replica, so `replicationFactor` is the number of its brokers.
+ */
 export function newDriver<C extends object, S extends DataPlane>(
   modelled: { readonly replicationFactor: number; readonly metadata: DriverMode },
   config: C,

@@ -1,4 +1,4 @@
-// It is apart from `release.ts`, which loads all models.
+// Compares the version of a release with others. This is apart from `release.ts`, because importing that file loads all models.
 
 import { compareVersions } from "../formats/spec/versions.ts"
 

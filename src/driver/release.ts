@@ -56,6 +56,8 @@ export function findKafkaVersion({ profiles, metadata }: ClusterRelease): string
 export function withReleaseRules<C>({ profiles = {}, metadata }: ClusterRelease, config: C): C {
   const system = systemOf(metadata.kind)
   const ofEnsemble = metadata.kind === "kraft" ? [] : readProfileOverrides("zookeeper", profiles.zookeeper)
+  // The configuration keeps its own value for unclean elections, which is a setting of the cluster. A rule of an optional part
+  // that the configuration lacks, such as transactions, is left out because it would switch that part on.
   const ofKafka = readProfileOverrides(system, profiles.kafka).filter(
     (rule) => !isUnclean(rule) && !isSwitchedOff(findBuiltInSystem(system), config, rule.path),
   )

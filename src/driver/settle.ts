@@ -49,6 +49,7 @@ export function settle<S extends object>(
   const { stepsMax = reads ? readingStepsMax : settlingStepsMax } = options
   const { state: from, trail: before, hasQuorum, lagging } = driverState
   const waiting = [...without, ...(reads ? [] : ["Consume"]), ...(hasQuorum ? [] : needsQuorum)]
+  // Actions of the kind `healing` are repairs, such as a restart. The periodic election is one of them, so `elects` allows only that.
   const repairs = (name: string): boolean => heals || (elects && name === "ElectPeriodically")
   const actions = driver.model.actions.filter(
     ({ name, kind }) => (kind === "protocol" || (kind === "healing" && repairs(name))) && !waiting.includes(name),

@@ -26,12 +26,13 @@ export interface Assessment extends Pick<PartitionJudge, "failures" | "refused" 
   readonly plan: ChangePlan
   /** The harms under rules 1 and 2, the earliest first. */
   readonly harms: readonly Harm[]
-  /** Those that only some of the assignments have which Kafka can choose. */
+  /** The harms that occur with only some of the assignments that Kafka can choose. */
   readonly possible: readonly Harm[]
   readonly notRequired: readonly Harm[]
   readonly withoutPlan: readonly Harm[]
   /** The topics with too many possible assignments to try. */
   readonly untried: readonly string[]
+  /** The number of slices with runs of their own. */
   readonly kinds: number
   readonly runs: number
   readonly races: number
@@ -42,6 +43,7 @@ export interface Assessment extends Pick<PartitionJudge, "failures" | "refused" 
 export function assessPlan(plan: ChangePlan, options: AssessOptions): Assessment {
   const groups = listPlacementGroups(plan)
   if (options.isHasty) {
+    // Without `open`, only the listed placements are checked, and no other assignment.
     const real = groups.map(({ placements }) => ({ placements }))
     const planned = assessGroups(plan, real, { ...options, races: 0 }, false)
     if (planned.harms.some(options.fails) || planned.refused) return planned
@@ -107,6 +109,7 @@ function tryAssignments(
   found: Harms,
   { fails, shouldStop }: AssessOptions,
 ): readonly number[] {
+  // Assignments with the same runs, moments and failures have the same result, so only the first of them is judged.
   const known = new Map<SliceRuns, Map<string, boolean>>()
   function isUnsafe(partition: JudgedPartition): boolean {
     const { runs, spans, failures, renumber } = partition
@@ -140,6 +143,8 @@ function failsAnyway(
   brokers: readonly number[],
 ): boolean {
   const share = shares.reduce((sum, one) => sum + one, 0) / shares.length
+  // The brokers of the sets that are safe in some order. If every broker has one of the partitions (`coversBrokers`), a broker
+  // outside these makes the plan fail.
   const spared = new Set(sets.flatMap((set, at) => (shares[at] === 1 ? [] : set)))
   // With many partitions, fewer than one in a thousand clusters would be spared.
   return (1 - share) ** partitions < 0.001 || (coversBrokers && shares.length > 0 && spared.size < brokers.length)
@@ -148,7 +153,10 @@ function failsAnyway(
 /** So many races share a partition, because each needs a model with its own brokers. */
 const racesOfOnePartition = 30
 
-/** A plan may have no message, or no running server, for a race. */
+/**
+ * The races end after so many draws in a row that gave no run, because a plan may have no message, or no running server, for a
+ * race.
+ */
 const missesMax = 100
 
 /** Returns the number of runs. It ends at the first harm that fails the check. */
@@ -169,6 +177,7 @@ function runRaces(
   while (count < races && misses < missesMax && all.length * judge.failures.length > 0 && !shouldStop()) {
     if (drawn === undefined) {
       const { placement, isCertain } = chance.pick(all)
+      // With `true`, the partition keeps the real ids of its brokers.
       drawn = { partition: judge.prepare(placement, true), isCertain }
     }
     const { partition, isCertain } = drawn

@@ -4,7 +4,10 @@ import { cached, groupBy } from "../../support/collections.ts"
 import type { Breach } from "../runs/slice-runs.ts"
 import type { Case } from "./harm.ts"
 
-/** From the worst on. A partition without a leader takes no write either. */
+/**
+ * The requirements, from the worst breach to the mildest. `readable` comes before `writable`, because a partition without a leader
+ * takes no write either.
+ */
 const severities: readonly Breach["requirement"][] = ["no-loss", "readable", "writable", "quorum", "ends"]
 
 /** What some failures of one type cost at one step. */
@@ -17,11 +20,18 @@ export interface Cost {
   readonly example: Case
 }
 
+/**
+ * What one failure costs at one step. `counts` has the partitions by requirement, and `rank` is the position of the worst one in
+ * `severities`.
+ */
 interface Tally {
   readonly fault: string
   readonly target: string
   readonly counts: Map<Breach["requirement"], number>
-  /** The last partition that was counted for each requirement, because a step has several moments. */
+  /**
+   * The last placement that was counted for each requirement. A step has several moments, and a placement must count only once in
+   * it.
+   */
   readonly counted: Map<Breach["requirement"], object>
   example: Case
   rank: number
@@ -66,6 +76,7 @@ export class CostTable {
       const [worst = tallies[0]] = tallies.toSorted(
         (a, b) => a.rank - b.rank || b.counts.size - a.counts.size || sizeOf(b) - sizeOf(a),
       )
+      // The other targets are listed too if their worst breach is the same, and they break as many requirements.
       const alike = tallies.filter(
         ({ rank, counts }) => counts.size > 0 && rank === worst.rank && counts.size === worst.counts.size,
       )

@@ -52,6 +52,7 @@ export function findCounterexample(plan: ChangePlan, harm: Harm, cache: SliceCac
       ? listLosses(model, node).length > 0
       : listUnmet({ node }).some((one) => one === harm.requirement)
   const needed = harm.requirement === "ends" ? all : dropWrites(model, all, shows)
+  // A last write shows the reader that the partition is unavailable. An incident without any other event gets one too.
   const isRefused = harm.requirement === "writable" || harm.requirement === "readable"
   const events = [...needed, ...(isRefused || needed.length === 0 ? [[formatWrite(slice)]] : [])]
   const items = events.map((list) => (list.length === 1 ? (list[0] as string) : list))
@@ -63,6 +64,8 @@ function dropFinishedRestarts(runs: SliceRuns, harm: Harm, breach: Breach): Brea
   let { slice } = runs
   let [best, trial] = [breach, harm.failure?.trial]
   for (let from = 0; ;) {
+    // The next part runs from `from` to `end`, the end of its first waits. It must be over before the failure, or else before the
+    // breach. A race interrupts the half before its moment, so that half must stay too.
     const firstWait = slice.halves.findIndex(({ waitsFor }, at) => at >= from && waitsFor !== undefined)
     const end = slice.halves.findIndex(({ waitsFor }, at) => at > firstWait && waitsFor === undefined)
     if (firstWait < 0 || end < 0 || end > (trial?.moment ?? best.moment) - Number(trial?.race !== undefined))
@@ -81,6 +84,7 @@ function dropFinishedRestarts(runs: SliceRuns, harm: Harm, breach: Breach): Brea
   }
 }
 
+/** Removes each write without which the run is still possible and still `shows` the harm, from the last to the first. */
 function dropWrites({ root }: SliceModel, all: Events, shows: (node: EventNode) => boolean): Events {
   const isPossible = (node: EventNode): boolean =>
     listPath(node).every(({ applied }) => applied.every(({ effect }) => effect !== "impossible"))

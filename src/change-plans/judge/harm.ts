@@ -15,6 +15,7 @@ export interface Case {
 export interface Harm extends Case {
   readonly requirement: Breach["requirement"]
   readonly cause: Cause
+  /** Set for a loss in which the records are still there, but their topic or a transaction of ZooKeeper is gone. */
   readonly isOfMetadata: Breach["isOfMetadata"]
   /** The position of the first step from which it is certain. */
   readonly step: number
@@ -22,6 +23,7 @@ export interface Harm extends Case {
   readonly count: number
 }
 
+/** Orders harms: the earliest step first, and within a step a real placement before one that Kafka could only have chosen. */
 const rankOf = ({ step, placement, failure }: Harm): readonly number[] => [
   step,
   Number(placement.count === 0),
@@ -42,6 +44,7 @@ export class Harms {
     const key = `${harm.requirement} ${harm.failure?.fault} ${nameCause(harm.cause)}`
     const known = this.#earliest.get(key)
     if (known === undefined) return void this.#earliest.set(key, harm)
+    // The same failure at the same step hits the partitions of both harms, so their counts add up.
     const isSame = known.step === harm.step && known.failure?.target === harm.failure?.target
     const first = compareHarms(harm, known) < 0 ? harm : known
     this.#earliest.set(key, isSame ? { ...first, count: known.count + harm.count } : first)

@@ -56,10 +56,12 @@ export class PartitionJudge {
 
   judgePlanned({ placement, runs, stepAt }: JudgedPartition): readonly Harm[] {
     cached(this.tried, runs, () => new Set())
+    // A step that is refused without any failure is no harm, but an impossible plan. It is noted in `refused`.
     return runs.planned.flatMap(({ requirement, moment, cause, isOfMetadata, run }) => {
       const step = stepAt[moment] as number
       if (requirement !== "ends" || run.stuck?.refusal === undefined)
         return { placement, requirement, cause, isOfMetadata, step, count: placement.count }
+      // The reason names brokers, so it is taken from the runs with their real ids.
       if (step < (this.refused?.step ?? Number.POSITIVE_INFINITY)) {
         const { refusal = run.stuck.refusal } = this.prepare(placement, true).runs.moments.at(-1)?.written.stuck ?? {}
         this.refused = { step, reason: `${refusal.reason}` }
@@ -83,11 +85,14 @@ export class PartitionJudge {
         tried.add(breaches)
         const trial = { outage: failure.outage, moment, waits }
         const caseAt = (step: number): Required<Case> => ({ placement, failure: { ...failure, step, trial } })
+        // A failure costs what it breaks at once, and all that is lost later.
         const costs = breaches.filter((one) => one.isImmediate || one.requirement === "no-loss")
         // One partition is enough to give each step a run in which a failure costs nothing.
         const lastStep = costs.length > 0 || this.costs.lacks(stepAt(last)) ? stepAt(last) : stepAt(first)
         if (placement.count > 0 || costs.length > 0)
           for (let step = stepAt(first); step <= lastStep; step += 1) this.costs.add(caseAt(step), costs)
+        // A span can cover several steps. The failure is put at the first of them if the breach shows at the same moment, and otherwise at
+        // the last, which is nearest to the breach.
         for (const breach of breaches) {
           const harm = this.#classify(
             partition,

@@ -12,12 +12,14 @@ export class SliceCache {
   readonly #models = new Map<string, SliceModel>()
   readonly #runs = new Map<string, SliceRuns>()
 
-  /** All plans must have the same cluster. */
+  /** The runs of a slice. The key of the cache omits the cluster, so all plans that share a cache must have the same one. */
   runsOf(plan: ChangePlan, failures: readonly Failure[], slice: Slice): SliceRuns {
+    // The model depends on which events repair the failures, so their names are part of the key.
     const events = new Set(failures.flatMap(({ outage }) => outage.map(({ repair }) => repair.name)))
     return cached(this.#runs, JSON.stringify([slice, [...events], plan.addedVoters]), () =>
       atPlace(plan.cluster.file.document, ["plan"], () => {
-        // A refused event may name the settings with which the model has it.
+        // If the plan is stuck at a refused event, that may name the settings with which it would be possible (`needs`). The model
+        // is then built again with them, until no new setting is named.
         for (let needs = {}; ;) {
           const runs = new SliceRuns(buildSliceModel(plan, failures, slice, this.#models, needs), slice)
           const more = { ...needs, ...runs.moments.at(-1)?.written.stuck?.refusal?.needs }

@@ -31,6 +31,7 @@ export function* listEdits(plan: ChangePlan, harm: Harm): Iterable<Edit> {
   const step = parseStep(placed.item)
   const name = nameStep(placed)
   const isOfVoters = harm.requirement === "quorum" && cluster.voterOf.size === 0
+  // The waits to try, with the likeliest first.
   const conditions: (readonly Condition[])[] = [
     [isOfVoters ? "caught-up" : "in-sync"],
     [isOfVoters ? "in-sync" : "caught-up"],
@@ -38,6 +39,7 @@ export function* listEdits(plan: ChangePlan, harm: Harm): Iterable<Edit> {
   ]
   yield* listReplacements(plan, at)
   const replace = (...some: readonly PlanItem[]) => items.toSpliced(at, 1, ...some.map((item) => ({ ...placed, item })))
+  // A roll gets more waits after each of its parts.
   for (const waits of step.kind === "roll" ? conditions : [])
     if (step.kind === "roll" && waits.length > step.waits.length)
       yield { says: `${formatWait(waits)} after each part of ${name}`, items: replace(formatRoll({ ...step, waits })) }
@@ -75,7 +77,10 @@ export function* listEdits(plan: ChangePlan, harm: Harm): Iterable<Edit> {
   }
 }
 
-/** In a dynamic quorum, a controller with a new disk votes again only after it has been removed and added. */
+/**
+ * In a dynamic quorum, a controller with a new disk votes again only after it has been removed and added. This adds both to the
+ * unsafe item, or to the one before it, if all servers that it starts have lost their disk.
+ */
 function* listReplacements({ items, cluster, halves, steps }: ChangePlan, at: number): Iterable<Edit> {
   if (cluster.voterKind !== "controller" || cluster.config.kraft?.staticQuorum === true) return
   for (const index of [at, at - 1]) {
@@ -142,6 +147,7 @@ export function listSettingChanges(
     overrides: [toOverride(path, value)],
   })
   const grow = (count: number) => [`reassign each partition to ${count} replicas`, formatWait(["in-sync"])]
+  // The replication factors to try leave at least one replica above min.insync.replicas. The model has at most 7 replicas.
   const least = Math.max(3, settings.minInsyncReplicas + 1)
   const counts = [least, least + 1].filter(
     (count) => count > replicas.length && count <= Math.min(cluster.brokers.length, 7),

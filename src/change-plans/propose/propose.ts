@@ -26,7 +26,7 @@ export interface Attempt {
 /** Undefined if the check was stopped. */
 export type CheckItems = (items: readonly PlacedItem[], overrides: readonly Override[]) => Attempt | undefined
 
-/** Beside one check for each step that needs a wait. */
+/** The search for a proposal makes so many checks, and one more for each item of the plan, because each may need a wait. */
 const checksMax = 60
 
 export function proposePlan(original: Attempt, check: CheckItems): Proposal | undefined {
@@ -66,6 +66,7 @@ export function proposePlan(original: Attempt, check: CheckItems): Proposal | un
   if (edited !== undefined || original.harm === undefined) return edited
   const { cluster, items } = original.assessment.plan
   for (const { items: changed, says, overrides = [] } of listSettingChanges(cluster, items, original.harm)) {
+    // Each change of a setting gets some checks, even if the edits have used up all of them.
     left = Math.max(left, checksMax / 4 + items.length)
     const attempt = tryOut(changed, overrides)
     const proposal = attempt && improve(attempt, [says], overrides)
@@ -74,7 +75,10 @@ export function proposePlan(original: Attempt, check: CheckItems): Proposal | un
   return undefined
 }
 
-/** The operations from the first unsafe step on. A wait or a split adds none. */
+/**
+ * Measures how far a plan is from passing: the number of operations from the first unsafe step on. A wait or a split adds none.
+ * The count starts at 1, so that only a plan without a harm has 0.
+ */
 function countUnsafe({ assessment: { plan }, harm }: Attempt): number {
   if (harm === undefined) return 0
   return plan.halves.reduce((sum, { step, operations = [] }) => sum + (step >= harm.step ? operations.length : 0), 1)

@@ -43,6 +43,7 @@ const headSchema = changePlanSchema.extend({ plan: z.array(z.unknown()).max(1000
 
 /** `folder` is what the paths of JSON files are relative to. */
 export function readPlanFile(given: ClusterDocument, systems: readonly System[], folder: string): PlanFile {
+  // A file with `extends` needs no `model`, which is then `kraft`.
   const document = withImpliedModel(given)
   const { plan, unplanned = {}, about, model } = checkDocument(document, headSchema, { code: "BAD_TRACE" })
   if (model !== "kraft" && model !== "cluster")
@@ -57,7 +58,10 @@ export function readPlanFile(given: ClusterDocument, systems: readonly System[],
   return { document, about, items, faults, require, asIncident: toIncident(document, events, systems), readMoves }
 }
 
-/** Between brackets, YAML splits `reassign orders 2,3,1` and `restart 1, and wait until in-sync` at their commas. */
+/**
+ * Between brackets, YAML splits `reassign orders 2,3,1` and `restart 1, and wait until in-sync` at their commas. This joins such
+ * parts again.
+ */
 function readItems(document: ClusterDocument, values: readonly unknown[], above: DataPath): readonly PlacedItem[] {
   const items: PlacedItem[] = []
   for (const [index, value] of values.entries()) {
@@ -72,7 +76,7 @@ function readItems(document: ClusterDocument, values: readonly unknown[], above:
   return items
 }
 
-/** YAML reads `restart: 1` as a map. */
+/** YAML reads `restart: 1` as a map, which this turns into the text `restart 1`. */
 function readText(document: ClusterDocument, value: unknown, path: DataPath): string {
   const [only, other] = isRecord(value) ? Object.entries(value) : []
   const text = only !== undefined && other === undefined && !isRecord(only[1]) ? [only].flat(2).join(" ") : value
@@ -80,7 +84,10 @@ function readText(document: ClusterDocument, value: unknown, path: DataPath): st
   throw invalidAt(document, path, `expected a step such as restart 1, found ${JSON.stringify(value).slice(0, 80)}`)
 }
 
-/** The events of a step that can be read without the cluster. For a JSON file, they name the last partition of each topic. */
+/**
+ * The events of a step that can be read without the cluster, which `new` and `last` cannot. A JSON file gives a write to the last
+ * partition of each of its topics, so that the incident's cluster has all the partitions that the file names.
+ */
 function listOwnEvents(item: PlanItem, readMoves: PlanFile["readMoves"]): readonly string[] {
   const step = parseStep(item)
   return (step.kind === "events" ? step.events : []).flatMap((text) => {
@@ -98,6 +105,8 @@ function toIncident(
   all: readonly { readonly text: string; readonly path: DataPath }[],
   systems: readonly System[],
 ): IncidentDescription {
+  // Each text is kept once. A map keeps the last value of a key, so reversing gives it the path of its first step. Events about
+  // internal topics, whose names begin with `__`, are left out.
   const events = [...new Map(all.toReversed().map((one) => [one.text, one])).values()]
     .reverse()
     .filter(({ text }) => !/^\S+\s+__/.test(text))

@@ -51,7 +51,10 @@ export function listWithNewDisk(run: Run): readonly number[] {
   return isKraft(state) ? listVoters(state).filter((id) => hasNewDisk(state, id)) : []
 }
 
-/** Whether the voters list a controller with another disk than it has (KIP-853). */
+/**
+ * Whether the voters list a controller with another disk than it has (KIP-853). A key is the id of a disk, as the controller has
+ * it or as the newest metadata lists it.
+ */
 export const hasNewDisk = (state: KraftCluster, id: number): boolean =>
   listVoters(state).includes(id) && ownKey(state, id) !== listedKey(newestVersion(state), id)
 
@@ -65,6 +68,10 @@ export const hasCaughtUp = (state: KafkaClusterState): boolean =>
       })
     : Object.values(state.servers).every(({ up, role }) => up && role !== "looking"))
 
+/**
+ * Whether all replicas are in the ISR, and the partition has no trouble. `target` is its replica list once a reassignment is
+ * complete.
+ */
 export function isInSync(run: Run): boolean {
   const simulation = simulationOf(run)
   const { replicas = [], target = [], isr = [] } = findPartition(simulation.state, run.slice.partition) ?? {}
@@ -122,6 +129,7 @@ export const listLosses = ({ plan }: SliceModel, last: EventNode): readonly Plan
     const isOfMetadata = found.lost.every(({ partition }) => partition === null)
     const steps = applied.flatMap((one) => one.steps)
     const findings = listFindings({ cluster: plan.ample, steps, states, violations: [], notices: [], losses: found })
+    // Only losses count here, so the findings about duplicates and about the order of records are left out.
     return findings
       .filter(
         ({ records, property }) =>
@@ -131,8 +139,8 @@ export const listLosses = ({ plan }: SliceModel, last: EventNode): readonly Plan
   })
 
 /**
- * All that the rest of a run depends on, once every replica has caught up. Two runs with the same
- * summary then go on alike, although their epochs and offsets differ. Undefined before that.
+ * All that the rest of a run depends on, once every replica has caught up. Two runs with the same summary then go on alike,
+ * although their epochs and offsets differ. Undefined before that, and while a hold or a client's request is open.
  */
 export function summariseIfHealed(run: Run): string | undefined {
   const { state, holds, requests } = simulationOf(run)

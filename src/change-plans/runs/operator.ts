@@ -75,7 +75,10 @@ const isWiped = ({ start }: Absence): boolean => /^lose-.*disk$/.test(start.name
 const without = (absent: Run["absent"], server: Server): Run["absent"] =>
   absent.filter((one) => !isSameServer(one.server, server))
 
-/** Undefined if none of these servers runs. `race` is added to the last event. */
+/**
+ * Crashes the servers of an outage. Undefined if none of them runs. A lagging voter counts as running, although its start is put
+ * off, so it needs no crash. `race` is added to the last event.
+ */
 export function fail(run: Run, outage: Outage, race = ""): Run | undefined {
   const isLagging = (server: Server): boolean =>
     run.absent.some((one) => one.because === "lagging" && isSameServer(one.server, server))
@@ -99,6 +102,8 @@ export function fail(run: Run, outage: Outage, race = ""): Run | undefined {
 export function takeHalf(run: Run, { operations, waitsFor }: Half): Run {
   if (operations === undefined) return wait(run, waitsFor)
   let current = run
+  // If a request is refused while a failed server is down, the operator first starts that server, whose replica still lags. If the
+  // request is refused again, the operator lets the replica catch up.
   for (const isHeld of [true, false]) {
     const done = operate(current, operations)
     const failed = run.absent.filter(({ because }) => because === "failed")
@@ -138,6 +143,7 @@ function operate(run: Run, operations: readonly Operation[]): Run {
       if (isRunning(state, server)) calls.push(call)
       absent = [...absent, { start: callOn("restart", server), ...earlier, server, because: "stopped" }]
     } else {
+      // A server that has lost its disk while it was down starts without it, even if the plan only restarts it.
       const begin = earlier?.start.name.startsWith("lose-") && call.name !== "set-voters" ? earlier.start : call
       if (isVoter(run, server)) absent = [...absent, { ...earlier, server, start: begin, because: "lagging" }]
       else {
@@ -150,7 +156,10 @@ function operate(run: Run, operations: readonly Operation[]): Run {
   return next.stuck === undefined ? next : { ...run, stuck: next.stuck }
 }
 
-/** Starts servers together. After a lost disk, a dynamic quorum needs an operator to replace the entry of that voter. */
+/**
+ * Starts servers together, after the calls `first`. With `isHeld`, their replicas do not catch up yet. After a lost disk, a
+ * dynamic quorum needs an operator to replace the entry of that voter.
+ */
 function start(run: Run, due: readonly Absence[], isHeld: boolean, first: readonly Call[] = []): Run {
   const voters = run.absent.filter(({ server, because }) => because !== "stopped" && isVoter(run, server))
   const isRisky = voters.some((one) => due.includes(one)) && voters.some(isWiped)
@@ -177,7 +186,10 @@ function start(run: Run, due: readonly Absence[], isHeld: boolean, first: readon
   }, started)
 }
 
-/** One with a log stands if there is one, because it refuses its vote to the others. The first attempt learns the epoch. */
+/**
+ * Lets the returning voters elect one of themselves. A voter that still has its log is the candidate if there is one, because it
+ * would refuse its vote to the others. There are two attempts, because the candidate only learns the current epoch in the first.
+ */
 function electAmong(run: Run, voters: readonly Absence[]): Run {
   const candidates = voters
     .toSorted((a, b) => Number(isWiped(a)) - Number(isWiped(b)))
@@ -189,6 +201,7 @@ function electAmong(run: Run, voters: readonly Absence[]): Run {
   return apply(attempt(attempt(run)), endDelays(run))
 }
 
+/** Lets the replicas of these brokers catch up, and starts the servers `also` in the same list of events. */
 const release = (run: Run, brokers: readonly number[], also: readonly Absence[] = []): Run =>
   start(
     { ...run, held: run.held.filter((id) => !brokers.includes(id)) },
@@ -197,6 +210,10 @@ const release = (run: Run, brokers: readonly number[], also: readonly Absence[] 
     run.held.filter((id) => brokers.includes(id)).map((id) => ({ name: "release", args: [id] })),
   )
 
+/**
+ * Carries out a wait, with as little help as it needs. First the servers that it is about catch up, and then the failed ones among
+ * them return. If its condition still does not hold, all lagging and failed servers start, and then those that have exited.
+ */
 function wait(run: Run, pause: Pause): Run {
   const select = (from: Run, because: Absence["because"], isMeant: (server: Server) => boolean = () => true) =>
     from.absent.filter((one) => one.because === because && isMeant(one.server))

@@ -9,6 +9,7 @@ import type { SliceRuns, Trial } from "./slice-runs.ts"
 export function drawRace({ moments, slice }: SliceRuns, outage: Outage, chance: Chance): Trial | undefined {
   const moment = chance.below(moments.length)
   const { taken, written } = moments[moment] as SliceRuns["moments"][number]
+  // The failure interrupts either the half step, or the write after it. Moment 0 has only the write.
   const isInWrite = moment === 0 || chance.happens(0.3)
   const [node, before] = isInWrite ? [written.node, taken.node] : [taken.node, moments[moment - 1]?.written.node]
   const steps = node === before ? [] : (node.applied.at(-1)?.steps ?? [])
@@ -16,6 +17,8 @@ export function drawRace({ moments, slice }: SliceRuns, outage: Outage, chance: 
   if (messages.length === 0) return undefined
   const next = chance.pick(messages)
   const nth = steps.slice(0, steps.indexOf(next) + 1).filter(({ action }) => action === next.action).length
+  // With an empty event, `withRace` gives only the suffix. `until` stops the protocol just before the drawn step, and `shuffled`
+  // gives the steps after the crash a random order.
   const until = withRace("", { kind: "until", steps: { action: toStepName(next.action) }, nth })
   const order = chance.happens(0.5) ? withRace("", { kind: "shuffled", seed: chance.below(1000) }) : ""
   // An interrupted wait goes on.

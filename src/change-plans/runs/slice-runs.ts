@@ -26,7 +26,10 @@ export interface Breach {
 /** A failure between two messages of the last half step, or of the write after it. */
 export interface Race {
   readonly isInWrite: boolean
-  /** As an event writes them. The first ends the interrupted event, and the second follows the crash. */
+  /**
+   * Two races, as suffixes for the text of an event. `until` stops the interrupted event at a message. `order` follows the crash,
+   * and shuffles the steps after it or is empty.
+   */
   readonly until: string
   readonly order: string
 }
@@ -80,7 +83,7 @@ export class SliceRuns {
     return trial.race === undefined ? cached(this.#trialsOf(trial.outage), `${trial.moment}${trial.waits}`, run) : run()
   }
 
-  /** The same with an empty plan. */
+  /** The breaches that an outage causes at the start, if no step of the plan follows. */
   withoutPlan(outage: Outage): readonly Breach[] {
     return cached(this.#trialsOf(outage), "", () => this.#follow({ outage, moment: 0, waits: [] }, 0)) ?? []
   }
@@ -98,11 +101,17 @@ export class SliceRuns {
     const before = race === undefined ? written : { ...interrupted, node: interrupt(interrupted.node, race.until) }
     const hit = fail(before, outage, race?.order)
     if (hit === undefined) return undefined
+    // If only a lagging voter was hit, the failure has added no event. `wait` then lets the interrupted cluster settle. With
+    // `false`, that node is not cached.
     return write(
       hit.node === before.node && race !== undefined ? { ...hit, node: applyEvents(hit.node, ["wait"], false) } : hit,
     )
   }
 
+  /**
+   * Injects a failure, and carries out the rest of the plan up to the half `end`. It stops early at a healed cluster that is known
+   * to be harmless. Its own healed clusters are marked as harmless if the run loses nothing and no breach follows them.
+   */
   #follow(trial: Trial, end: number): readonly Breach[] | undefined {
     let run = this.inject(trial)
     if (run === undefined) return undefined
@@ -140,6 +149,7 @@ export class SliceRuns {
           cause: unexplained,
           run,
         }))
+    // A loss may show only once everything has returned. So each moment is judged as if the plan had ended there (`finish`).
     const lossesAt = ({ run }: (typeof seen)[number]) => listLosses(this.model, finish(run).node)
     const lost = lossesAt(seen.at(-1) as (typeof seen)[number]).map(({ cause, isOfMetadata }): Breach => {
       const at = seen.findIndex((one) =>

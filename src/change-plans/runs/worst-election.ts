@@ -8,7 +8,10 @@ import type { Call } from "../steps/operation.ts"
 import { listVoters } from "./observe.ts"
 import type { Run } from "./operator.ts"
 
-/** Events that make the running voters slow to campaign. None if those that return are no majority. */
+/**
+ * Events that make the running voters slow to campaign. There are none if those that return are no majority, or in a dynamic
+ * quorum.
+ */
 export function delaySurvivors({ node }: Run, returning: number): readonly Call[] {
   const state = node.simulation.state as KafkaClusterState
   const { kraft } = node.simulation.setup.config as SizedConfig
@@ -20,7 +23,7 @@ export function delaySurvivors({ node }: Run, returning: number): readonly Call[
   return running.flatMap((from) => others.map((to) => ({ name: "block", args: [`zk${from}`, `zk${to}`] })))
 }
 
-/** The events that end those delays. */
+/** The events that end the delays of `delaySurvivors`. `heal` also releases the held brokers, so they are held again. */
 export const endDelays = ({ node, held }: Run): readonly Call[] =>
   isKraft(node.simulation.state as KafkaClusterState)
     ? [{ name: "deliver", args: [] }]

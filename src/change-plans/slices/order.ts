@@ -6,6 +6,7 @@
 import type { Failure } from "../steps/failures.ts"
 import type { Slice } from "./slice.ts"
 
+/** The requests whose effect does not depend on the order of the replicas. */
 const anyOrder =
   /^(reassign|set-min-isr|create-topic|delete-topic|(add|unregister)-broker|(add|remove)-controller|write)$/
 
@@ -15,7 +16,10 @@ export function dependsOnOrder(
   voters: number,
 ): boolean {
   if (settings.isUnclean || nodes.length > 0 || failures.some(({ outage }) => outage.length > 1)) return true
+  // 1 if the unplanned failure can hit a voter.
   const mayFail = Number(failures.some(({ outage }) => outage[0]?.server.kind !== "broker"))
+  // The loop follows the plan. A voter is absent from its stop until a wait for `caught-up` after its start, and `size` is the
+  // number of voters.
   const [stoppedBrokers, absentVoters, startedVoters, removedVoters] = [1, 2, 3, 4].map(() => new Set<number>()) as [
     Set<number>,
     Set<number>,

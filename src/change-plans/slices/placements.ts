@@ -27,13 +27,14 @@ export interface PlacementGroup {
   }
 }
 
-/** About 70 brokers have so many sets of three. */
+/** The most sets of brokers that a check tries, for all open groups together. About 70 brokers have so many sets of three. */
 const setsMax = 60_000
 
 export function listPlacementGroups(plan: ChangePlan): readonly PlacementGroup[] {
   const { cluster, named } = plan
   const all = [...cluster.topics, ...listNewPartitions(plan)].flatMap((topic) =>
     topic.partitions.map(({ name, replicas }) => {
+      // `named` has the partitions and topics that some step treats differently. Each of those is a kind of its own.
       const own = named.has(name) ? name : named.has(topic.name) ? topic.name : ""
       const kind = JSON.stringify([topic.settings, replicas.length, own])
       return { name, topic: topic.name, replicas, settings: topic.settings, count: 1, kind, isPlaced: topic.isPlaced }
@@ -68,6 +69,7 @@ export function listPlacementGroups(plan: ChangePlan): readonly PlacementGroup[]
   ]
 }
 
+/** One more partition for each topic that the plan expands (`grown`). It is checked as a topic that does not exist at first. */
 const listNewPartitions = ({ cluster, grown }: ChangePlan): readonly PlanTopic[] =>
   cluster.topics.flatMap((topic) => {
     const last = topic.partitions.at(-1)
@@ -86,6 +88,7 @@ function spansRacks({ brokers, rackOf }: PlanCluster, replicas: readonly number[
 
 function listReplicaSets(cluster: PlanCluster, size: number, room: number): readonly (readonly number[])[] | undefined {
   const { brokers } = cluster
+  // The binomial coefficient, so that too many sets are refused before any is listed.
   let count = 1
   for (let taken = 0; taken < size; taken += 1) count = (count * (brokers.length - taken)) / (taken + 1)
   if (count > room) return undefined

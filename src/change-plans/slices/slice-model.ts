@@ -34,6 +34,7 @@ export interface SliceModel {
   readonly root: EventNode
 }
 
+/** The events that `runs/operator.ts` may add to any plan. */
 const ownEvents = ["write", "hold", "release", "restart", "crash"]
 
 /** `known` has the models that were built before. `needs` are settings that an event has asked for. */
@@ -51,10 +52,14 @@ export function buildSliceModel(
     ...failures.flatMap(({ outage }) => outage.flatMap(({ server, repair }) => [callOn("crash", server), repair])),
   ]
   const names = new Set([...ownEvents, ...calls.map(({ name }) => name)])
+  // After a voter has lost its disk, the operator needs further events: to force an election in a static quorum or in ZooKeeper,
+  // or to replace the voter in a dynamic quorum.
   const losesVoterDisk = names.has("lose-controller-disk") || (names.has("lose-disk") && slice.nodes.length > 0)
   if (losesVoterDisk && plan.cluster.config.kraft?.staticQuorum === true) names.add("time-out-controller")
   else if (losesVoterDisk) names.add("remove-controller").add("add-controller")
   if (names.has("lose-zookeeper-disk")) names.add("block").add("heal")
+  // The kinds of events that the model must be able to take. It gets the finest level of detail (`grain`) that one of them or the
+  // cluster needs. With `log`, all controllers are one process.
   const laterWords = [...names].sort().flatMap((name) => findWord(vocabulary, name) ?? [])
   const { key, levels } = vocabulary.grain
   const wanted = laterWords.flatMap((word) => needsOf(vocabulary, word).grain ?? [])
@@ -96,6 +101,7 @@ function configureSlice({ cluster, addedVoters }: ChangePlan, slice: Slice): unk
   const other = cluster.brokers.find((id) => !brokers.includes(id))
   const hasOthers = zookeeper !== undefined && other !== undefined && cluster.brokers.length > own.length
   const initial = hasOthers ? [...own, other] : own
+  // The topic has only this partition, and `partitionIds` keeps its real number.
   const index = indexOf(partition)
   return {
     ...rest,

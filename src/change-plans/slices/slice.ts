@@ -63,11 +63,13 @@ export function projectPlan(
   const halves: Half[] = []
   const stepAt = [0]
   const isKept: boolean[] = []
-  // Nothing lags at the start, and a wait for nothing changes nothing.
+  // `due` has the waits that can still change something, because an operation of the slice has come since the last such wait. Any
+  // other wait is left out, and nothing lags at the start.
   let due = new Set<Pause>()
   for (const { step, waitsFor, operations = [] } of plan.halves) {
     const own: Operation[] = []
     for (const one of operations) {
+      // An operation has either `callFor`, which gives the request for one partition, or a `shared` form for all of them.
       const call = one.callFor && requests.get(one)
       if (call) own.push({ does: "request", call })
       else if (one.shared && concerns(one.shared)) own.push(one.shared)
@@ -118,6 +120,10 @@ function listRequests({ halves, steps, cluster }: ChangePlan, subject: Subject):
   return requests
 }
 
+/**
+ * Goes backwards through the halves of the plan. A span ends at each half that the slice has kept, and at each further type of
+ * wait, because that wait would end a failure too.
+ */
 function listSpans({ halves }: ChangePlan, isKept: readonly boolean[], keptCount: number): readonly Span[] {
   const spans: Span[] = []
   let [last, moment, waits] = [halves.length, keptCount, [] as readonly Pause[]]
@@ -140,6 +146,8 @@ export function toCanonical(projection: Projection): { readonly slice: Slice; re
   const mentioned = slice.halves.flatMap(({ operations = [] }) =>
     operations.flatMap(({ server }) => (server?.kind === "broker" ? server.id : [])),
   )
+  // If the order of the replicas cannot matter, the brokers are numbered as the plan first stops or starts them, and each list is
+  // sorted. More partitions then have the same slice.
   const order = keepsOrder ? slice.brokers : [...new Set([...mentioned, ...slice.replicas, ...slice.brokers])]
   const toId = (id: number): number => order.indexOf(id) + 1
   const toIds = (ids: readonly number[]): readonly number[] =>

@@ -87,6 +87,7 @@ function listBatches(cluster: PlanCluster, reader: OperationReader, roll: Roll):
   const listIn = (name: string): readonly Server[] =>
     reader.listRack(name).filter((one) => all.some(({ kind, id }) => kind === one.kind && id === one.id))
   const isByRack = noun === "rack" || batch === "rack"
+  // Without any rack, the empty name makes `listRack` report that the cluster has none.
   const names = rack !== undefined ? [rack] : racks.size > 0 ? [...racks.keys()] : [""]
   const units = isByRack ? names.map(listIn) : (rack === undefined ? all : listIn(rack)).map((one) => [one])
   const filled = units.filter((unit) => unit.length > 0)

@@ -20,7 +20,10 @@ export interface Operation {
   readonly does: "stop" | "start" | "request"
 }
 
-/** The pause in which restarted combined nodes run and have the metadata, while their replicas still lag. */
+/**
+ * What a wait waits for. `nodes-run` is the pause in which restarted combined nodes run and have the metadata, while their
+ * replicas still lag.
+ */
 export type Pause = Condition | "nodes-run"
 
 /** Half a step. A failure can come after each. */

@@ -27,6 +27,7 @@ export interface PlanOperation {
   readonly callFor?: (subject: Subject) => Call | undefined
 }
 
+/** By event that starts a broker: the event that stops it in the first half. */
 const stopsBefore: Readonly<Record<string, string>> = { restart: "stop", "lose-disk": "stop", "lose-tail": "crash" }
 const startsVoter = /^(restart-(controller|zookeeper)|lose-(controller|zookeeper)-(disk|tail)|set-voters)$/
 const stopsServer = /^(stop|crash|remove-broker|crash-controller|crash-zookeeper)$/
@@ -77,12 +78,14 @@ export class OperationReader {
     if (word === undefined || race !== undefined)
       throw new InvalidEvent(`expected an event without a race, because check chooses the timing; found ${text}`)
     const name = nameOfWord(word)
+    // The events of transactions are those that need the setting `transactions.interactive`.
     if (unsupported.test(name) || "transactions.interactive" in (needsOf(vocabulary, word).settings?.({}) ?? {}))
       throw new InvalidEvent(`expected something that an operator does, found ${name}. Use it in an incident`)
     if (name.endsWith("-rack")) {
       const verb = name === "crash-rack" ? "crash" : "restart"
       return this.listRack(args[0] ?? "").flatMap((server) => this.onServer(callOn(verb, server), server))
     }
+    // For each argument, its placeholder in the event's usage, such as BROKER or PARTITION, without the brackets of an optional one.
     const placeholders = matchPlaceholders(word, args).map((one) => one.replaceAll(/[[\]…]/g, ""))
     const values = args.map((one, at) => this.#readArgument(name, placeholders[at] ?? "", one))
     const [first] = values
@@ -160,7 +163,10 @@ export class OperationReader {
     return id
   }
 
-  /** An event that omits its partition is for every partition. */
+  /**
+   * Turns an event whose argument `at` is a partition or a topic into a request for each partition that it concerns. An event that
+   * omits its partition, or has an option such as `acks=1` in that place, is for every partition.
+   */
   #onPartitions(name: string, values: readonly (string | number)[], at: number, isOfTopic: boolean): PlanOperation {
     const word = values[at]
     if (word === undefined || String(word).includes("=")) {

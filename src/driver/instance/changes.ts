@@ -8,7 +8,7 @@ export type RecordedTopics = NonNullable<RecordedRound["topics"]>
 /** For each topic that has changed: the new values of each partition, or null if the topic is gone. */
 export type TopicChanges = Readonly<Record<string, readonly Partial<PartitionView>[] | null>>
 
-/** A new partition is stored as a change of this one. */
+/** A partition without an earlier view is stored as its differences from this one. */
 const blank: PartitionView = {
   leader: null,
   epoch: 0,

@@ -30,7 +30,7 @@ export interface RuleSelection {
   readonly replaced?: Rules
 }
 
-/** Each event gets these budgets afresh. */
+/** One of each fault is enough, because `servers.ts` restores the budgets before each server event. */
 const oneOfEach = { brokerCrashes: 1, controlledShutdowns: 1, lostDisks: 1 }
 
 const instances = new Map<string, TopicModel>()
@@ -45,8 +45,10 @@ export function getTopicModel(cluster: ClusterShape, partitions: number, rules: 
 }
 
 function buildConfig({ mode, brokers, brokerIds, quorum }: ClusterShape, partitions: number): KafkaConfig {
+  // The requests of the recording create the topic, and `expandsTo` leaves room for all its partitions.
   const topics = { [modelTopic]: { exists: false, expandsTo: partitions, replicationFactor: 1 } }
   const kafka = { brokers, ...(brokerIds && { brokerIds }), topics, consumer: "idle" }
+  // All processes have just started, and a cut link keeps its messages until it heals.
   const common = { start: "cold", inFlight: "kept" }
   if (mode === "kraft") {
     const budgets = { ...kraft.noKraftBudgets, ...oneOfEach, controllerFailovers: 1 }
@@ -68,6 +70,7 @@ function withRules(
   const name = systemOf(mode)
   const named = findReleaseProfile(name, profile)
   if (typeof named === "string") throw new QuorateError("USAGE", `no model can follow this recording: ${named}`)
+  // The release's rule choices come first, so that those of `set` can replace them.
   const ofRelease = withReleaseRules({ profiles: { kafka: profile }, metadata: { kind: mode } }, config)
   return applyOverrides(findBuiltInSystem(name), ofRelease, set.map(parseOverride)) as KafkaConfig
 }

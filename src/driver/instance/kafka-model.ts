@@ -22,6 +22,7 @@ export const modeIn = (config: KafkaConfig): ClusterShape["mode"] => ("kraft" in
 
 export function createKafkaModel(config: KafkaConfig, rules: Rules = {}): KafkaModel {
   const mode = modeIn(config)
+  // `newDriver` takes the number of brokers as `replicationFactor`, and numbers them from 1. Their real ids replace those below.
   const sizes = { replicationFactor: config.kafka.brokers, metadata: { kind: mode } }
   const administer = (mode === "kraft" ? kraft.administer : zk.administer) as unknown as Administer
   return {
@@ -35,6 +36,9 @@ export function createKafkaModel(config: KafkaConfig, rules: Rules = {}): KafkaM
   }
 }
 
-/** The response that the client gets, once the cluster is at rest. */
+/**
+ * The response that the client gets, once the cluster is at rest. With ZooKeeper, some accepted requests wait for their effect,
+ * and `timesOut` says whether that has failed to come.
+ */
 export const finalResponse = ({ answer, timesOut }: Answered<DataPlane>, atRest: DataPlane): string =>
   timesOut?.(atRest) ? "REQUEST_TIMED_OUT" : answer

@@ -65,7 +65,10 @@ function withPlacement(
   return replicas === undefined ? own : instance.administer(state, modelTopic, { ...request, replicas })
 }
 
-/** Client 1 sends one record to a broker. Its own actions must not run, so that the response stays in its channel. */
+/**
+ * Puts a Produce request with one record into the channel from client 1 to a broker, and empties the channel back. The caller must
+ * not run the client's own actions, so that the response stays in that channel.
+ */
 export function sendRecord(
   state: DataPlane,
   partition: PartitionName,

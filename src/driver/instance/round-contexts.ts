@@ -20,7 +20,10 @@ export interface RecordedRoundContext {
   readonly hosts: readonly BrokerId[]
   /** Whether a majority of the quorum runs after this round. */
   readonly hasQuorum: boolean
-  /** Whether the quorum may have a new leader. A recording does not say which of its servers leads. */
+  /**
+   * Whether the quorum may have a new leader. Any of its servers that leaves may have been the leader, and so a failover is
+   * assumed.
+   */
   readonly isFailover: boolean
   /** With ZooKeeper: the next controller that the recording shows. The model cannot know who wins that race. */
   readonly winner: BrokerId | undefined

@@ -27,7 +27,7 @@ const clientActions = splitWords(`
   HandleConsumerListOffsetsResponse ValidatePosition HandleConsumerOffsetsForLeaderEpoch
   HandleConsumerOffsetsForLeaderEpochResponse`)
 
-/** While some steps wait, a request may be rejected again and again. */
+/** The limit on the steps that come before the `late` ones. While those wait, a request may be rejected again and again. */
 const earlyStepsMax = 300
 
 const brokerOf = ({ choice }: Step): BrokerId | undefined => {

@@ -30,7 +30,7 @@ export function applyServerEvent(
   const broker = event.id
   if (event.is === "start-empty") return startEmpty(instance, driverState, broker)
   if (event.is === "start") return applyEvent(instance, driverState, "RestartBroker", { broker })
-  // A broker that has not finished its start has nothing to hand over.
+  // A broker that has not finished its start has nothing to hand over. It cannot take `ShutDownBroker`, so its stop is a crash.
   const stopping = event.is === "stop" ? applyEvent(instance, driverState, "ShutDownBroker", { broker }) : undefined
   return stopping ?? applyEvent(instance, driverState, "CrashBroker", { broker })
 }
@@ -70,15 +70,15 @@ function withPauses(
   return withCuts(healed, (process) => silent.includes(process))
 }
 
-/** The model lets only a broker with records lose its disk. */
+/** The model lets only a broker with records lose its disk. The real broker may have records of other topics, so the step is forced. */
 const startEmpty = (instance: TopicModel, driverState: DriverState, broker: BrokerId): DriverState | undefined =>
   driverState.state.brokers[broker]?.status === "crashed"
     ? forceStep(instance, driverState, "RestartBrokerWithoutDisk", broker)
     : undefined
 
 /**
- * A broker writes one file with the high watermarks of all replicas in use. So the replicas of other topics make it
- * forget the high watermark of a log that it no longer uses.
+ * Lets brokers write their checkpoint of high watermarks. A broker writes one file for all replicas in use. So if it `hosts` a
+ * replica of any topic, it forgets the high watermark of a log of this topic that it no longer uses.
  */
 export function withCheckpoints(
   instance: TopicModel,

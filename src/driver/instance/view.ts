@@ -64,6 +64,7 @@ export function viewPartitions(
       logs: Object.fromEntries(replicas.filter(responds).map((broker) => [broker, records(broker)])),
       end: stored && leader !== null && responds(leader) ? endAt(viewed, state, leader, stored) : null,
     }
+    // `withStaleLeaders` adds the other replicas that still respond to ListOffsets as leaders.
     return viewed.hasRelays
       ? withStaleLeaders(view, (broker) => (stored ? endAt(viewed, state, broker, stored) : null))
       : view
@@ -81,7 +82,10 @@ function reassignmentOf(
   return node && assignmentIn(node.data as StoredTopic, index)
 }
 
-/** The request names no leader epoch, so the leader's own passes its check. */
+/**
+ * The response of a broker to ListOffsets for the latest offset. The real request names no leader epoch, so the replica's own
+ * epoch is passed, which always passes the check.
+ */
 function endAt(
   viewed: ViewOptions,
   state: DataPlane,

@@ -6,7 +6,10 @@ import { describePosition, StepBar } from "./step-bar.tsx"
 import { useReveal } from "./use-reveal.ts"
 import { useSelection } from "./use-selection.ts"
 
-/** The messages of a counterexample, and the status of each node after the selected event. */
+/**
+ * The messages of a counterexample, and the status of each node after the selected event. The last event is marked as the
+ * violation.
+ */
 export function AdapterView({ page }: { readonly page: AdapterPage }) {
   const { lanes, start, steps } = page.picture
   const { selected, isOpen, move, open, close } = useSelection(0)

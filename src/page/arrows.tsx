@@ -96,6 +96,7 @@ export function ArrowLine({
   const { link, late } = arrow
   const isRightward = to > from
   const label = percent((from + to) / 2)
+  // Two SVG paths at the arrow's tip: a triangle, and a cross for a cut link or a lost message.
   const head = isRightward ? "M-1 0l-9 -4.5v9z" : "M1 0l9 -4.5v9z"
   const cross = isRightward ? "M-14 -5l10 10m0 -10l-10 10" : "M4 -5l10 10m0 -10l-10 10"
   return (

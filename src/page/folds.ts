@@ -24,6 +24,7 @@ export const listHarmed = ({ harms }: Pick<DrawnRun, "harms">): readonly string[
 export function foldSections(run: DrawnRun, toggled: ReadonlySet<number>, selected: number): readonly ShownSection[] {
   const { picture, harms } = run
   const harmed = listHarmed(run)
+  // A folded section shows faults and harms. It also shows a step that is not routine, unless that names only unharmed partitions.
   function matters({ number, kind, isRoutine, says }: DiagramStep): boolean {
     if (kind === "fault" || harms.some(({ step }) => step === number)) return true
     const named = findPartitions(says)
@@ -36,6 +37,7 @@ export function foldSections(run: DrawnRun, toggled: ReadonlySet<number>, select
       const end = run.sections[index + 1]?.after ?? picture.steps.length
       const steps = picture.steps.slice(after, end)
       const count = steps.filter((step) => !run.isByEvent && !matters(step)).length
+      // The result begins with the section without a title, so this one has the index `index + 1` in it.
       const isFolded = isAtFirst !== toggled.has(index + 1)
       return {
         title,

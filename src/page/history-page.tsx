@@ -116,10 +116,12 @@ function TimeRow({ row: { at, cells, remark }, hasRemarks, matters, impossible, 
   )
 }
 
+/** The remark after a response, by what the client has learned. `info` is Jepsen's word for an unknown result. */
 const outcomes = { ok: "", event: "", fail: "failed", info: "not known", open: "no response" } as const
 
 interface OperationProps {
   readonly bar: OperationBar
+  /** Whether it is one of the operations that contradict each other. */
   readonly isMeant: boolean
   readonly isImpossible: boolean
   readonly isCurrent: boolean

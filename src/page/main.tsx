@@ -6,7 +6,7 @@ import type { ExplorerFactory } from "./own-run/use-run.ts"
 import type { PageData } from "./page-data.ts"
 import { PageView } from "./page-view.tsx"
 
-// The page's policy forbids code made of texts, and zod would try it.
+// The page's Content Security Policy forbids `eval` and `new Function`, with which zod would compile its schemas.
 zodConfig({ jitless: true })
 
 /** With `require`, the bundle sets up the models only when a reader wants to run one, so the page opens sooner. */

@@ -62,7 +62,7 @@ export interface HistoryPage {
     /** What Jepsen calls it. */
     readonly anomaly?: string
   }
-  /** The first lines of the operations that contradict each other. */
+  /** The operations that contradict each other, each by the place of its request in the file. */
   readonly matters: readonly number[]
   readonly timeline: HistoryTimeline
 }

@@ -92,6 +92,7 @@ function listMoments(bars: readonly OperationBar[], remarks: readonly TimelineRe
     ]),
     ...remarks.map(({ at, text }): Moment => ({ key: `remark ${at}`, at, remark: text })),
   ]
+  // The keys of requests and remarks begin with `r`, and those of responses with `answer`.
   return [...new Map(moments.map((moment) => [moment.key, moment])).values()].toSorted(
     (a, b) => a.at - b.at || Number(b.key.startsWith("r")) - Number(a.key.startsWith("r")),
   )

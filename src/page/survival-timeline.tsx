@@ -19,6 +19,7 @@ export function TimelineView({ name, timeline, isShown }: TimelineViewProps) {
   const { lanes, facts, start, steps } = picture
   const { selected, isOpen, move, open, close } = useSelection(0)
   const step = steps[selected - 1]
+  // A timeline that is only printed scrolls nowhere, and below it selects the step -1, which is none.
   useReveal(isShown ? `${name}-step-${selected}` : undefined, "nearest", [isOpen])
   return (
     <section class={`failure-view ${isShown ? "shown" : ""}`} id={name} aria-label={says} tabIndex={-1}>

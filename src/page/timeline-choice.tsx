@@ -10,6 +10,7 @@ export interface Choice {
 }
 
 export function useTimelineChoice(first: number): Choice {
+  // `choices` counts the reader's clicks. So nothing scrolls when the page opens, and choosing the same timeline again does scroll.
   const [{ shown, choices }, select] = useState({ shown: first, choices: 0 })
   // The timeline is below the tables, so the reader and the focus are taken there.
   useLayoutEffect(() => {

@@ -26,7 +26,7 @@ const hasEvents = ({ sections }: DrawnRun): boolean => sections.some(({ isEvent 
 
 /** The page of one trace or incident. */
 export function TraceView({ page, createExplorer }: TraceViewProps) {
-  // A counterexample is short, and is read from its start.
+  // The step that is selected at first. An incident opens at its first harm. A counterexample is short, and is read from its start.
   const opening = hasEvents(page.run) ? (page.run.harms[0]?.step ?? 0) : 0
   const { own, choicesAfter, leaveAfter, follow } = useRun(page, createExplorer)
   const { selected, isOpen, move, open, close } = useSelection(opening)
@@ -58,12 +58,15 @@ export function TraceView({ page, createExplorer }: TraceViewProps) {
   }
   function show(departure: Departure | undefined): void {
     const shown = follow(departure)
+    // The sections from the departure on are replaced, so only the earlier ones keep what the reader has folded or unfolded.
     setToggled(new Set([...toggled].filter((index) => (sections[index]?.after ?? 0) < (departure?.after ?? 0))))
-    // A reader who goes step by step stays at the last one, also after a violation.
+    // After the system has settled, its next harm is selected. A reader who goes step by step stays at the last step, also after a
+    // violation.
     const harm = shown?.departure.settles ? shown.run.harms.find(({ step }) => step > selected) : undefined
     move(harm?.step ?? shown?.run.picture.steps.length ?? opening)
   }
   function choose(step: Step | undefined): void {
+    // Choosing the step that the run takes next anyway only moves on.
     if (step !== undefined && JSON.stringify(steps[selected]?.step) === JSON.stringify(step)) move(selected + 1)
     else show(leaveAfter(selected, step))
   }

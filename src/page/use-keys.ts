@@ -2,7 +2,7 @@ import { useLayoutEffect } from "preact/hooks"
 
 /** Gives keys their actions on the whole page. A key is named as in `ArrowLeft` or `Shift+ArrowLeft`. */
 export function useKeys(actions: Readonly<Record<string, () => void>>): void {
-  // Not after the first paint, so that no key is missed.
+  // `useEffect` would add the listener only after the first paint, and could miss a key.
   useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       const { key, ctrlKey, metaKey, altKey, shiftKey } = event

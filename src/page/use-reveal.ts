@@ -21,6 +21,7 @@ function reveal(element: Element, place: Place): void {
   if (pane === null) return
   const view = pane.getBoundingClientRect()
   const box = element.getBoundingClientRect()
+  // The headings stick to the top of the pane, so the visible area begins below them.
   const headings = [pane.querySelector(".heads, thead"), element.parentElement?.querySelector(":scope > .heading")]
   const top = headings.reduce((sum, one) => sum + (one?.getBoundingClientRect().height ?? 0), view.top)
   const isFar = box.bottom < top || box.top > view.bottom + view.height

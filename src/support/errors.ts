@@ -50,7 +50,10 @@ export class QuorateError extends Error {
 /** What to do with a file whose format has a higher number than this version knows. */
 export const upgradeAdvice = "A newer version of Quorate wrote this file. Upgrade Quorate to open it"
 
-/** Ends the work of a search from within a call of the model's code, which is not to blame. */
+/**
+ * Thrown to end a search while the code of a model is running. It passes through that code, but is not reported as an error of the
+ * model.
+ */
 export class SearchInterruption extends Error {}
 
 /** Ends the work of a thread because another thread of the search has failed. */
@@ -75,7 +78,7 @@ export const shouldPropagate = (error: unknown): error is Error =>
 /** Begins the message of a failed assertion. An error from another thread has nothing but its message. */
 const bugPrefix = "this is a bug in quorate: "
 
-/** What a failed assertion says, without the blame. Any other message stays as it is. */
+/** The message of a failed assertion without `bugPrefix`. Any other message stays as it is. */
 export const withoutBugPrefix = (message: string): string => message.split(bugPrefix).at(-1) ?? message
 
 /** Asserts something that only a bug of ours can break. */

@@ -33,6 +33,7 @@ export function readSome(descriptor: number, bytes: Uint8Array, onWait?: () => v
       if (code === "EOF") return 0
       if (code !== "EAGAIN" && code !== "EINTR") throw error
       onWait?.()
+      // Nothing ever notifies this array, so the call sleeps for 2 ms without returning to the event loop.
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2)
     }
 }
@@ -71,7 +72,7 @@ const reasons: Readonly<Record<string, string>> = {
   ELOOP: "its symbolic links form a loop",
 }
 
-/** What went wrong with a file, without the machine's words where we have our own. */
+/** What went wrong with a file: our own words for a common error code, or else `other`, which is Node's message by default. */
 export function describeFileError(
   error: unknown,
   other = isNativeError(error) ? error.message : String(error),

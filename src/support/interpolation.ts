@@ -34,6 +34,7 @@ export function interpolate(text: string, scope: VariableScope): InterpolatedTex
       ...(required && { required }),
     }
   }
+  // A token is `$$`, `$NAME`, `${NAME` with its `}` or its operator, a `${` without a name, plain text, or any other single character.
   for (const [token, plain, name, operator] of text.matchAll(
     /\$\$|\$([A-Za-z_]\w*)|\$\{([A-Za-z_]\w*)(\}|:?[-+?])|\$\{|[^${}]+|./gs,
   )) {

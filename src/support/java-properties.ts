@@ -28,6 +28,7 @@ export const splitPropertyEntries = (text: string): readonly PropertiesEntry[] =
 export function parseJavaProperties(text: string, file: string): readonly Setting[] {
   const settings = new Map<string, Setting>()
   for (const { key: name, value, startingLineNumber: line } of parse(text)) {
+    // The passwords in the file are noted, so that later messages and output mask them.
     rememberSecrets(findSecretsInValue(name, value.trim()))
     if (name !== "") settings.set(name, { name, value: value.trim(), file, line })
   }

@@ -11,7 +11,7 @@ export function findNearest(word: string, candidates: Iterable<string>): string 
   return best !== undefined && least <= Math.max(2, Math.ceil(best.length / 3)) ? best : undefined
 }
 
-/** A word without case and punctuation, by which `min.insync.replicas` is `minInsyncReplicas`. */
+/** A word without case and punctuation, so that `min.insync.replicas` equals `minInsyncReplicas`. */
 export const normaliseName = (word: string): string => word.toLowerCase().replaceAll(/[-_. ]/g, "")
 
 /** Up to this many valid words are listed in full, even next to a clear suggestion. */

@@ -13,5 +13,5 @@ export class OptionError extends QuorateError {
   }
 }
 
-/** The same for a flag of the command line. */
+/** An `OptionError` for a flag of the command line, whose message names it with its hyphens. */
 export const flagError = (flag: string, says: string): OptionError => new OptionError(flag, says, `--${flag}`)

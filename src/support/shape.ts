@@ -22,11 +22,14 @@ export interface SchemaShape {
   readonly type?: string
   readonly description?: string
   readonly default?: unknown
-  /** What each value of this choice stands for, by value, and the same in words. */
+  /** For a rule choice: the label of each value, such as `current`, `older` or `wrong`. `labelled` has the same as a text. */
   readonly labels?: Readonly<Record<string, string>>
   readonly labelled?: string
   readonly conditions?: readonly KeyCondition[]
-  /** A key beside this one that decides it. Where that key is set, this one gets no shared default, and keeps no earlier value. */
+  /**
+   * The name of a sibling key that takes the place of this one, as `replicas` does for `startIndex`. Where that key is set, this
+   * one gets no shared default, and keeps no earlier value.
+   */
   readonly replacedBy?: string
   /** Set for a list that a single value cannot stand for, because that would be ambiguous. */
   readonly needsList?: true

@@ -45,6 +45,8 @@ export function truncateAlike(texts: readonly string[], limit: number): readonly
   const [first = "", ...others] = texts
   let same = 0
   while (same < first.length && others.every((other) => other[same] === first[same])) same += 1
+  // `same` is the length of the common prefix. The texts are cut at their start too, unless the difference lies within the first
+  // half of the limit.
   const from = others.length === 0 || same + context <= limit / 2 ? 0 : Math.max(same - context, 0)
   return texts.map((text) => truncateLine(from === 0 ? text : `…${text.slice(from)}`, limit))
 }

@@ -34,7 +34,7 @@ export function validateData<T>(
   data: unknown,
   hint: KeyHint = () => undefined,
 ): ValidationResult<T> {
-  // Most schemas check too little data to make up for compiling them.
+  // `jitless` keeps zod from compiling the schema, because most schemas check too little data to make up for that.
   const result = schema.safeParse(data, { jitless: true })
   if (result.success) return { ok: true, value: result.data }
   return { ok: false, problems: describeIssues(result.error, { shape: shapeOf(schema), data, hint }) }
@@ -42,6 +42,7 @@ export function validateData<T>(
 
 /** The issues of a failed parse, in our words. */
 export function describeIssues({ issues }: z.ZodError, given: ValidationContext): readonly ValidationIssue[] {
+  // The messages quote values, so the secrets among those are noted first. `QuorateError` then masks them.
   rememberSecrets(findSecretsInData(given.data))
   return deduplicate(issues.slice(0, issuesMax).flatMap((issue) => describeIssue(issue, [], given)))
 }
@@ -128,7 +129,10 @@ function describeIssue(issue: z.core.$ZodIssue, above: DataPath, given: Validati
   }
 }
 
-/** The alternative that was meant, where one of them fits at least from the outside. */
+/**
+ * Of a union's alternatives, the one that the user has probably meant: it has issues only in its parts or with unknown keys, and
+ * the fewest of them.
+ */
 function pickClosestAlternative(
   alternatives: readonly (readonly z.core.$ZodIssue[])[],
 ): readonly z.core.$ZodIssue[] | undefined {

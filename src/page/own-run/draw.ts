@@ -13,6 +13,7 @@ export function drawOwnRun(page: TracePage, replayed: Replay, sections: readonly
   const harmed = [violation?.where.partition, ...losses.map(({ partition }) => partition)]
   const { legend } = page.run.picture
   const { focus, isWidened } = focusOn(page.model, trace.model, harmed)
+  // The steps after the violation are drawn too, as `later` ones.
   const end = violation?.step ?? steps.length
   const drawn = drawRun(focus, {
     ...violation,
@@ -24,12 +25,15 @@ export function drawOwnRun(page: TracePage, replayed: Replay, sections: readonly
     later: steps.slice(end),
     losses,
   })
-  // The legend of the page names its partitions.
+  // The page's legend names its partitions, so it is kept only if the run shows the same ones.
   const picture = isWidened || legend === undefined ? drawn.picture : { ...drawn.picture, legend }
   return { ...drawn, picture, sections: [...sections, ...drawn.sections] }
 }
 
-/** The partitions that the page follows, and those that the run harms. */
+/**
+ * Narrows the model's story to the partitions that the page shows, and those that the run harms. The page shows those in
+ * `followed`, or else the one in its violation's `where`. `isWidened` says that the run has added some.
+ */
 function focusOn(
   { where, followed }: TracePage["model"],
   model: TimelineFocus["model"],

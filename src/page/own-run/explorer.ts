@@ -50,6 +50,7 @@ export function createExplorer(page: TracePage): Explorer | undefined {
   const system = systems.find(({ name }) => name === page.model.system)
   if (system === undefined || needsModule || page.run.isByEvent) return undefined
   const built = system.model(config)
+  // In a large model, a tracker speeds up the search for enabled steps while the system settles.
   const model = { ...built, tracker: trackerIfLarge(built) }
   const on = { system, model, page }
   return {

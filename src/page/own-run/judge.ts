@@ -45,13 +45,16 @@ export function judgeOwnRun(on: PageModel, steps: readonly Step[], haveStopped: 
   const states = replay(model, steps).states as readonly DrivenState[]
   const judge = new RunJudge(properties, states[0] as object)
   for (const [at, step] of steps.entries()) judge.see(states[at] as object, states[at + 1] as object, step)
+  // `finish` takes the end of an incident, for which this stands in. Its empty list stands for the lost records.
   const end = { setup: { model: model as Model<DrivenState> }, state: states.at(-1) as DrivenState, count: 0 }
   const { violations, checked } = judge.finish(end, steps, [], haveStopped)
 
   const invariants = properties.filter(({ kind }) => kind === "always" || kind === "alwaysNext")
+  // A trace must name a property even if none is violated. It gets the page's own if that is an invariant, or else the first invariant.
   const usual = invariants.find(({ name }) => name === page.model.property) ?? invariants[0]
   const [first = { property: usual?.name ?? page.model.property }, ...others] = violations
-  // The page's file may accept what one violation has cost, and not another.
+  // The page's file may accept the loss behind one violation, and not that behind another. So each is tried until the verdict is a
+  // violation.
   let judged = replayAs(on, steps, first)
   for (const other of others) if (judged.replayed.report.verdict !== "violated") judged = replayAs(on, steps, other)
   return { ...judged, checked, violated: violations.map(({ property }) => property) }
@@ -72,6 +75,7 @@ function replayAs(
 ): Pick<JudgedRun, "trace" | "replayed"> {
   const { config } = page.model
   const property = propertiesByName(system, config).find((one) => one.name === name) ?? noDeadlockIn(model)
+  // A system that never settles has thousands of healing steps, of which the trace keeps the first.
   const kept = unsettledAfter === undefined ? healing : healing?.slice(0, healingMax)
   const trace = {
     format: formatName("trace"),
@@ -85,6 +89,8 @@ function replayAs(
   const file = `${property.name}.yaml`
   const hasEvents = drivenModelNames.some((one) => one === system.name)
   const loaded = { file, data: trace, system, config, notes: [], model, property, overrides: [] }
+  // This is the trace as `replay` would load it from a file. A model with events also gets the module `incidents`, which finds the
+  // losses and their causes.
   const candidate = { document: createDocument(trace, file), trace: { ...loaded, ...(hasEvents && { incidents }) } }
   return { trace, replayed: judgeReplay([candidate], { systems: [system], overrides: [], root: "" }) }
 }

@@ -9,7 +9,9 @@ import type { JudgedRun } from "./judge.ts"
 export function describeOwnRun(judged: JudgedRun, haveStopped: boolean, basis: readonly string[]): PageReport {
   const { replayed, trace, checked, violated } = judged
   const { report } = replayed
-  // The run has never been a counterexample, so the warning that it is no evidence of a fix does not apply.
+  // If a trace has no violation, `replay` adds a warning for its `outcome`, such as that this is no evidence of a fix. A reader's
+  // run has never been a counterexample, so the verdict replaces that outcome.
+  // fix. A reader's run has never been a counterexample, so that does not apply.
   const { says, sentences } = describeReplay({ ...replayed, report: { ...report, outcome: report.verdict } })
   const ran = formatCount(replayed.steps.length, "step")
   const held = `${ran} ran, and none of ${formatCount(checked.length, "property", "properties")} is violated`

@@ -21,11 +21,13 @@ export function settle(on: PageModel, state: object): Settling {
 }
 
 function runOn({ system, model, page }: PageModel, state: object): Settling {
+  // Only a model with events has a vocabulary.
   const vocabulary = vocabularies.get(system.name)
   if (vocabulary === undefined) {
     const { steps, settled } = heal(model, state, healingStepsMax)
     return { steps, isSettled: settled }
   }
+  // `startSimulation` only supplies an empty cluster of an incident, whose state the reader's replaces.
   const setup = { model: model as Model<DrivenState>, config: page.model.config, vocabulary, unsupported: {} }
   const { steps, isUnsettled } = settleSimulation({ ...startSimulation(setup).after, state: state as DrivenState })
   return { steps, isSettled: !isUnsettled }

@@ -34,6 +34,7 @@ export function useRun(page: TracePage, createExplorer: ExplorerFactory | undefi
     own,
     choicesAfter: (number) => explorer()?.next(stepsUpTo(number)),
     leaveAfter(number, step) {
+      // A departure counts from the page's own trace. So in a reader's run, the earlier departure stays if it lies before this step.
       const after = Math.min(number, own?.departure.after ?? number)
       return { after, taken: [...stepsUpTo(number).slice(after), ...(step ? [step] : [])], settles: step === undefined }
     },

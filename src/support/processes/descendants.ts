@@ -31,13 +31,17 @@ function readProcessFile(pid: number, name: string): string {
 /** A container without an init process keeps zombies, which count as ended. */
 function readStatus(pid: number): ProcessStatus | undefined {
   const stat = readProcessFile(pid, "stat")
+  // The second field is the name in parentheses, which may itself contain spaces and parentheses.
   const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ")
   const [state, parent, group] = fields
   if (!state || state === "Z") return undefined
   return { pid, parent: Number(parent), group: Number(group), startTime: Number(fields[startTimeField]) }
 }
 
-/** The ids of the processes that are older than this one. A search blocks the brokers' thread, so it reads each only once. */
+/**
+ * The ids of the processes that are older than this one. Reading /proc blocks the thread, which may also serve brokers, so each of
+ * these is read only once.
+ */
 let olderIds: ReadonlySet<number> = new Set()
 
 /** The running processes that are not older than this one. Empty except on Linux. */
@@ -80,6 +84,7 @@ export class DescendantTracker {
   find(): readonly ProcessStatus[] {
     const all = listNewerProcesses()
     const found = new Set(all.filter((one) => this.#isOwn(one)))
+    // A loop over a set also visits what it adds, so this finds the children of children too.
     for (const { pid, startTime } of found) {
       this.#known.set(pid, startTime)
       for (const other of all) if (other.parent === pid) found.add(other)

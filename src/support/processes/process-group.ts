@@ -80,6 +80,7 @@ export function startGroup(
     stdio: "pipe",
   })
   if (child.pid) descendants?.adopt(child.pid)
+  // The guard has no folder to remove. It watches the negative id, which names the whole process group.
   const guard = hasGroups && child.pid ? startOrphanGuard("", descendants?.marker) : undefined
   if (child.pid) guard?.watch([-child.pid])
   /** Everything has ended, so no more signals are sent. */

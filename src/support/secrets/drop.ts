@@ -8,7 +8,10 @@ const hideIn = (text: string): string =>
     .map((part) => (typeof part === "string" ? part : hidden))
     .join("")
 
-/** A setting of a real system has dots in its name. Other keys belong to a model, which needs their values. */
+/**
+ * Hides the whole value of a secret setting, and the secrets within the value of any other real setting, whose name has dots.
+ * Other keys belong to a model, which needs their values.
+ */
 const dropFromValue = (name: string, value: string | number): string | number =>
   isSecretSetting(name) ? hidden : typeof value === "string" && name.includes(".") ? hideIn(value) : value
 

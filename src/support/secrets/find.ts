@@ -5,7 +5,10 @@ export interface FoundSecret {
   readonly name: string | undefined
   readonly value: string
   readonly start: number
-  /** Without quotes, the secret may go on after a sign such as `;`, at most to the end of its line. */
+  /**
+   * Set for a secret without quotes. Its `value` ends at a sign such as `;`, but the real secret may go on. This is the rest of
+   * its line, which is masked too.
+   */
   readonly longest?: string | undefined
 }
 
@@ -22,6 +25,7 @@ export const secretName =
 /** A JAAS configuration has passwords under any name, such as `user_ann`, so all of it is secret. */
 const wholeName = new RegExp(`(?:${secretName}|jaas[_.]config)$`, "i")
 
+/** The shell's variables for the working directory end like a password, but hold none. */
 const isFolderVariable = (name: string | undefined): boolean => name === "PWD" || name === "OLDPWD"
 
 export const isSecretName = (name: string): boolean => wholeName.test(name) && !isFolderVariable(name)
@@ -34,13 +38,21 @@ const named = String.raw`(?<![\w.-])(?<name>[\w.-]{0,200}?${secretName})`
 const quoted = String.raw`\\"(?<a>[^"\n]+?)\\"|"(?<b>(?:[^"\\\n]|\\.)+)"|'(?<c>[^'\n]+)'`
 /** Each group but `name` captures a secret. */
 const patterns: readonly RegExp[] = [
+  // `password=secret` or `"password": "secret"`
   new RegExp(String.raw`${named}\\?["']? *[=:] *(?:${quoted}|(?<bare>[^\s"';&]*[^\s"';&,]))`, "dgi"),
+  // `--password secret`
   new RegExp(String.raw`(?<!\S)(?=-(?!-no-))${named} +(?:${quoted}|(?<bare>[^\s"';-][^\s"';]*))`, "dgi"),
+  // `user_ann="secret"` in a JAAS configuration
   new RegExp(String.raw`(?=user_)(?<=LoginModule\b[^;]{0,2000}\s)(?<name>user_[\w.-]+) *= *(?:${quoted})`, "dg"),
+  // `scheme://user:secret@host`
   /:\/\/[^\s:/@]*:(?!\d+\/)(?<a>[^\s"']+)@/dg,
+  // `https://token@host`
   /https?:\/\/(?<a>[^\s:/@]+)@/dg,
+  // `user:secret@tcp(host)`, as Go's MySQL driver takes it
   /:(?<a>[^\s:]+)@(?:tcp|unix)\(/dg,
+  // The value of an Authorization header
   /\b(?:Bearer|Basic) +(?<a>[\w.~+/=-]+)/dg,
+  // `curl -u user:secret`
   /\b(?:curl|serve)\b.*? (?:-u|--user)[ =]?["']?[^\s:]*:(?<a>[^\s"']+)/dg,
   new RegExp(
     String.raw`\b(?:(?:mysql|mariadb).*? -p|redis-cli.*? -a +|mongo.*? -p +)(?:${quoted}|(?<bare>[^\s"';]+))`,
@@ -90,6 +102,7 @@ export function findSecretsInWords(words: readonly string[]): readonly (readonly
     const [prefix = "", assigned = ""] = /^(?:--(?:env|set)=)?([\w.*-]+)=/.exec(word) ?? []
     // A script such as `PGPASSWORD=secret psql` only begins with an assignment.
     const isAssignment = /^--(env|set)$/.test(before) || word.startsWith("-") || !/\s/.test(word)
+    // The word is the value of the name before it, as in `--password secret` or `--set ssl.key.password secret`.
     const isValue = (/^-(?!-no-)/.test(before) || words[at - 2] === "--set") && /^[\w.-]+$/.test(before)
     const found = [
       ...findSecretsInValue(isValue && !word.startsWith("--") ? before : "", word),

@@ -4,7 +4,7 @@
 import { type FoundSecret, findSecretsInData } from "./find.ts"
 import { createSecretMask, maskData, type SecretMask } from "./mask.ts"
 
-/** An input with more is data, such as records that each have a token. */
+/** Only so many secrets of one input are remembered. An input with more is data, such as records that each have a token. */
 const perInputMax = 200
 
 const secrets = new Set<string>()
@@ -26,6 +26,8 @@ export const findInheritedSecrets = (): readonly FoundSecret[] => findSecretsInD
 export function maskSecrets(text: string): string {
   if (mask === undefined) {
     rememberSecrets(findInheritedSecrets())
+    // Quorate quotes a secret only beside its name. So with `own`, a common word such as `kafka` is masked only there, and with
+    // `foreign` also elsewhere.
     mask = createSecretMask(secrets, "own")
   }
   return mask(text)

@@ -20,13 +20,18 @@ const pieces = new RegExp(`.{1,${pieceLength}}`, "gu")
 const isDistinctive = (secret: string): boolean =>
   secret.length >= 12 || (secret.length >= 6 && !/^(?:[A-Z]?[a-z]+|[A-Z]+|[\d.]+|[A-Za-z]+-[\d.]+)$/.test(secret))
 
+/** A lookbehind for the name of a secret, as in `password=…`, or in an error message of the form `password: expected …, found …`. */
 const afterName = String.raw`(?<=${anyCase(secretName)}(?:\\?["']? *[=: ] *|: .{0,200}\bfound )\\?["']?)`
 
+/** Lets the letters of a pattern match in either case, outside its character classes. The flag `i` would apply to the secret too. */
 function anyCase(source: string): string {
   return source.replaceAll(/\[[^\]]*\]|[a-z]/g, (part) => (part.length > 1 ? part : `[${part}${part.toUpperCase()}]`))
 }
 
-/** A sign may be escaped for JSON, a shell, a URL or HTML, and a space may have become a line break. */
+/**
+ * The pattern for all spellings of a secret. A sign may be escaped for JSON, a shell, a URL or HTML, and a space may have become a
+ * line break.
+ */
 function spell(secret: string): string {
   return secret.replaceAll(/\s+|[^A-Za-z\d]/gu, (sign) => {
     if (sign.trim() === "") return String.raw`(?:\s|\\[nt]|%20|\+)+`
@@ -37,6 +42,11 @@ function spell(secret: string): string {
   })
 }
 
+/**
+ * A secret that is unlikely to occur by chance is masked anywhere. In a foreign text, so is any other of `shortest` characters or
+ * more, though a short one not within a longer word. The rest are masked only after their name, or between the `:` and the `@` of
+ * a URL.
+ */
 function toPattern(secret: string, author: Author): string {
   const source = spell(secret)
   if (isDistinctive(secret) || (author === "foreign" && secret.length >= 2 * shortest)) return source
@@ -53,7 +63,10 @@ function decodeUrlPart(text: string): string {
   }
 }
 
-/** Its pattern is slow to compile, and is needed only for a text that has its letters, which no escape changes. */
+/**
+ * Masks one secret. Its pattern is slow to compile, so that waits for a text with all of the secret's letters and digits, which no
+ * escape changes.
+ */
 function maskOne(secret: string, author: Author): SecretMask {
   const letters = secret.split(/[^A-Za-z\d]+/)
   let pattern: RegExp | undefined
@@ -98,7 +111,10 @@ function maskTruncated(text: string, secrets: readonly string[]): string {
 
 /** Programs read these fields, which hold only Quorate's own words. */
 const ownWords = new Set(["verdict", "outcome", "kind", "property", "because", "loss", "accept", "build"])
-/** These are read back, and are written without secrets. */
+/**
+ * These parts of a report are read back, as `merge` reads a `shard`, so they must stay as they are. They are written without
+ * secrets.
+ */
 const storedParts = new Set(["plan", "shard"])
 
 /** Copies plain data with its texts masked. Keys, numbers and the structure stay. `mask` also gets the nearest key. */
@@ -106,6 +122,7 @@ export function maskData<T>(data: T, mask: (text: string, field: string) => stri
   function copy(value: unknown, field: string): unknown {
     if (typeof value === "string" ? ownWords.has(field) : storedParts.has(field)) return value
     if (typeof value === "string")
+      // A short secret is masked only after its name, so the value gets such a prefix while it is masked.
       return isSecretName(field) ? mask(`password=${value}`, field).replace(/^.*?=/, "") : mask(value, field)
     if (Array.isArray(value)) return value.map((item) => copy(item, field))
     if (!isPlainRecord(value)) return value

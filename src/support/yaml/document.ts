@@ -47,6 +47,7 @@ export function readDocument(file: string, code: ErrorCode = "BAD_SPEC"): SpecDo
     : read()
 }
 
+/** Whether a file is one of the package's own, which can be cached and have no secrets. */
 const isOwn = (file: string): boolean =>
   ["spec/", "traces/"].some((folder) => file.startsWith(join(packageRoot, folder)))
 
@@ -92,6 +93,7 @@ export function parseText(text: string, file: string, code: ErrorCode = "BAD_SPE
   const lines = new yaml.LineCounter()
   const at = (offset: number): Pick<InputProblem, "line" | "column"> => position(lines, offset)
   const opening = explainOpening(text)
+  // `explainOpening` recognises a first line that was copied by accident, and `guardYaml` refuses deep nesting, aliases and tags.
   const refused = opening === undefined ? guardYaml(text) : { offset: text.search(/\S/), says: opening }
   if (refused !== null) throw inputError(code, file, [{ ...positionIn(text, refused.offset), says: refused.says }])
 

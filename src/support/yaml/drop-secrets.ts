@@ -11,6 +11,7 @@ export function dropSecretsFromYaml(text: string): string {
       const pair = path.findLast(yaml.isPair)
       if (!yaml.isScalar(node) || pair === undefined || pair.key === node) return
       const value = dropSecrets(node.value, String(pair.key))
+      // `***` needs quotes, because YAML reads a leading `*` as an alias. A number's `format` no longer applies.
       if (value !== node.value) Object.assign(node, { value, type: "QUOTE_DOUBLE", format: undefined })
     },
   })

@@ -6,11 +6,11 @@ export interface YamlRejection {
   readonly says: string
 }
 
-/** Deeper than any file of ours; a bomb is far deeper, and the parser would take the process down with it. */
+/** Deeper than any file of ours. A file that is built to overflow the parser's stack is far deeper, and would end the process. */
 const depthMax = 64
 const widestIndent = 128
 
-/** Whether a file is one of ours, which has no aliases and tags, or one of another program. */
+/** With `isForeign`, the file belongs to another program, and may have aliases and tags. */
 export interface GuardOptions {
   readonly isForeign?: boolean
 }

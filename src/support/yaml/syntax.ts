@@ -67,6 +67,8 @@ function explainByCode(code: string, lines: readonly Line[], index: number): Syn
     case "BAD_INDENT":
       return explainIndentation(lines, index)
     case "BLOCK_AS_IMPLICIT_KEY": {
+      // The parser has found a second key in a value. Either the next line is indented too far, this line is indented too little,
+      // or a text without quotes has a colon.
       const next = lines.findIndex((one, at) => at > index && isContent(one))
       const isBelowValue = indentOf(lines[next]) > indentOf(line)
       const isLeftOfLast = indentOf(lines.slice(0, index).findLast(isContent)) > indentOf(line)

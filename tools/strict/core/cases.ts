@@ -27,5 +27,6 @@ export function generateCalls(
   const size = Math.ceil((all.length * 2) / 3)
   const chosen = fc.oneof(fc.constant(all), fc.subarray(all, { minLength: size, maxLength: size }))
   const calls = chosen.chain((some) => fc.array(fc.oneof(...some), { minLength: mostCalls / 3, maxLength: mostCalls }))
+  // fast-check is only the generator here. `unbiased` keeps it from preferring small values, as it would in a first run.
   return fc.sample(calls, { seed, numRuns: 1, unbiased: true }).flat()
 }

@@ -29,6 +29,7 @@ export interface ExchangeSpec<Given = ExchangeFields> {
 }
 
 export interface StrictExchange extends ExchangeSpec {
+  /** The name of the request, such as `fetch`. */
   readonly f: string
   readonly request: ExchangeFields
 }

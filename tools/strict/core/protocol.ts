@@ -8,7 +8,7 @@ export const protocolRules = defineRules({
   ),
 })
 
-/** For a client that counts the bytes that it has not read. */
+/** This rule needs a client that counts the bytes of a response that it has not read. */
 export const surplusRules = defineRules({
   "answers-end-with-their-last-field": convention(
     "A response has no bytes after its last field. Clients ignore such bytes",

@@ -7,6 +7,8 @@ import { createExample, type ExchangeFields } from "./pattern.ts"
 
 /** Responses that keep every rule of an exchange: one for each way to combine the patterns of its expectations. */
 export function listAllowedResponses(exchange: StrictExchange): readonly ExchangeFields[] {
+  // Each expectation adds the fields of each of its patterns to the responses so far. A rejection is combined only with patterns
+  // that have an error too.
   let answers: readonly ExchangeFields[] = [{}]
   for (const [, ...allowed] of exchange.expect)
     answers = answers.flatMap((answer) =>

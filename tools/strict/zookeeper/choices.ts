@@ -47,7 +47,10 @@ export function pickValidPath(tree: DataTree, f: StrictWritePart["f"], place: nu
 export const createPart = (state: StrictZooKeeperState, f: StrictWritePart["f"], path: string): StrictWritePart =>
   f === "create" || f === "set" ? { f, path, value: newValue(state) } : { f, path }
 
-/** The part requires a version that is `offset` beside that of its node. */
+/**
+ * Makes a write conditional on the version of its node plus `offset`, so any other offset than 0 is a wrong version. ZooKeeper
+ * takes -1 for any version, so 1 replaces it.
+ */
 export function withVersion({ nodes }: DataTree, part: StrictWritePart, offset: number): StrictWritePart {
   const version = (nodes[part.path]?.version ?? 0) + offset
   return { ...part, version: version < 0 ? 1 : version }

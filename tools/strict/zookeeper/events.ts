@@ -48,6 +48,7 @@ export function* checkEvents(state: StrictZooKeeperState, session: StrictSession
     kept,
     { events: new FieldMatcher(`[${awaited.join(", ")}]`, awaited, test) },
   ]
+  // Each required event has its own expectation, under the rule of the watch that owes it.
   const expect = [
     ...required.map(({ rule: owed }, at) =>
       rule(owed as StrictRule, (events) => without(awaited.slice(0, at + 1), events).length === 0),
@@ -57,6 +58,7 @@ export function* checkEvents(state: StrictZooKeeperState, session: StrictSession
   ]
   if (required.some(({ moment }) => moment !== required[0]?.moment))
     expect.push(rule(watchRules["events-come-in-order"], (events) => isInOrder(events, required)))
+  // `late` lists the awaited events that came only after the session's last response.
   if (required.length > 0) expect.push([watchRules["events-come-before-answers"], { late: [] }])
 
   // A lagging session keeps its received events, so that they are checked again when it has caught up.

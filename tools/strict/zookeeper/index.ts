@@ -26,6 +26,7 @@ export const zooKeeperModel: StrictModel<StrictZooKeeperState, ZooKeeperCapabili
     }
     const expect = [[nodeRules["valid-writes-succeed"], {}], expectRisingZxid(state)] as const
     const response = yield* ask("createRoot", {}, { says: "create the root of the run", expect, writes: true })
+    // The first tree has only the root, with empty data and no ephemeral owner. It was created at moment 0.
     const tree = { nodes: prepareCreate(emptyTree(), "/", "", null, 0), sessions: {} }
     state.log.push({ tree, changes: [], zxid: zxidIn(state, response) })
     return state

@@ -32,7 +32,10 @@ export function expectNames(
   ]
 }
 
-/** The parts with the paths that the server chose, or undefined if it may not choose them. Their numbers go into `numbers`. */
+/**
+ * The parts with the paths that the server chose, or undefined if it may not choose them. `numbers` has the last sequence number
+ * of each parent, and is updated. The parts lose `sequential`, because their paths are complete.
+ */
 export function applyNames(
   numbers: Map<string, number>,
   done: readonly AppliedWritePart[],

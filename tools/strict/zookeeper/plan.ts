@@ -11,7 +11,7 @@ import { now, type StrictNodeChange, type StrictSession, type StrictZooKeeperSta
 /** A part that succeeds. `path` has the number of a sequential node. */
 export interface AppliedWritePart extends StrictWritePart {
   readonly newVersion: number | undefined
-  /** Differs from that of an earlier parent with the same path. */
+  /** Identifies the parent by its path and the moment of its create, so that a parent which was created again counts as another. */
   readonly parent: string
 }
 
@@ -31,6 +31,7 @@ export function planWrites(
   let tree: DataTree = { nodes: treeOf(state).nodes, sessions: { [number]: { client: "" } } }
   const done: AppliedWritePart[] = []
   for (const part of parts) {
+    // `prepare` checks a write as ZooKeeper's leader does, and returns its transaction. The next moment stands for its zxid.
     const { result, txn } = prepare(tree, number, toModelWrite(part), now(state) + 1)
     if (!result.ok) return { tree, changes: [], done, error: result.error }
     const parent = `${parentOf(part.path)} ${tree.nodes[parentOf(part.path)]?.czxid}`

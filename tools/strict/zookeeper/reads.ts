@@ -106,6 +106,8 @@ function* readLagging(state: StrictZooKeeperState, session: StrictSession, opera
     return { ...predictRead(tree, operation), ...(node && { version: node.version }) }
   })
   const isMissing = allowed.some(({ error }) => error !== undefined)
+  // `allowed` has the response for each of those moments. The guarantee accepts any error for a missing node, and only the
+  // convention needs NoNode.
   const widened = allowed.map((one) => (one.error === undefined ? one : anyError("NoNode")))
   const expect: TreeExpectation[] = [[nodeRules["reads-never-go-back"], ...widened]]
   if (isMissing) expect.push([nodeRules["errors-name-their-cause"], ...allowed])

@@ -128,6 +128,7 @@ export function* close(state: StrictZooKeeperState, client: number): ExchangeSte
     session,
     owned.map((path) => ({ f: "delete", path })),
   )
+  // The close adds one moment, at which the session's ephemeral nodes are deleted and the watches on them fire.
   commit(state, { tree, changes, cause: "close", zxid: zxidIn(state, response) })
   return owned
 }

@@ -22,6 +22,7 @@ const zxidRules = [
 export function expectStat(state: StrictZooKeeperState, tree: DataTree, path: string): readonly TreeExpectation[] {
   const node = tree.nodes[path] as Znode
   const zxids = zxidRules.flatMap(([field, rule]): TreeExpectation[] => {
+    // The real zxid of a moment is known only if a response has shown it. `cause` says whether a multi has made that moment.
     const { zxid, cause } = state.log[node[field]] ?? {}
     return zxid === undefined ? [] : [[cause === "multi" ? multiRules["multi-has-one-zxid"] : rule, { [field]: zxid }]]
   })

@@ -112,6 +112,7 @@ function expectMulti(
   { done, error }: TreeWritePlan,
 ): TreeExpectation[] {
   const failsAlone = (part: StrictWritePart): boolean => planWrites(state, session, [part]).error !== undefined
+  // If a part would end differently on its own, the result depends on the earlier parts, and a wrong one violates this rule.
   const depends = multiRules["later-parts-see-earlier-ones"]
   const failed = parts[done.length]
   if (failed === undefined || error === undefined) {

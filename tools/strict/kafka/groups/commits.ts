@@ -70,6 +70,7 @@ function committedIn(
 export const hasOffsets = (state: StrictKafkaState, group: string): boolean =>
   partitionNumbers(state).some((partition) => committedIn(state, group, partition) !== none)
 
+/** With `asksForAll` the request names no topic, and `after` is another group that the same request names first. */
 function describeFetch({ group, asksForAll, after }: Omit<Fetch["request"], "partitions">): string {
   if (asksForAll === true) return `fetch the offsets of group ${group}, without naming a topic`
   return `fetch the offsets of group ${group}${after === undefined ? "" : `, in one request with ${after}`}`

@@ -21,7 +21,7 @@ import { newName, pick } from "./state.ts"
 
 const group = oneOf("g1", "g2")
 const partition = fc.nat(3)
-/** The last one needs more than 32 bits. */
+/** The offset 2 ** 40 shows whether a server keeps more than 32 bits. */
 const offset = fc.oneof(fc.nat(9), oneOf(1, 0, 2 ** 40))
 const accepted = [[rules["commits-are-accepted"], {}]] as const
 
@@ -61,7 +61,10 @@ const fetchTwoGroups = command(2, { group }, function* (state: StrictKafkaState,
   yield* readOffsets(state, { group, after: group === "g1" ? "g2" : "g1" }, rules["groups-are-fetched-together"])
 })
 
-/** It uses a group of its own, because the model cannot tell what a server stores that accepts it. */
+/**
+ * Commits an offset for a partition that does not exist. It uses a new group, because the oracle cannot tell what a server has
+ * stored if it accepts the commit.
+ */
 function* commitMissing(state: StrictKafkaState, partition: number, why: string): ExchangeSteps {
   const request = { group: newName(state.groups, "g"), offsets: [plainOffset(partition, 1)] }
   yield* ask("commitOffsets", request, {
@@ -81,7 +84,7 @@ const recreateCommittedTopic = command(1, { group }, function* (state: StrictKaf
   yield* readOffsets(state, { group })
 })
 
-/** In characters. Old versions can carry little more. */
+/** The length of metadata that is too large, in characters. The strings of old API versions cannot be much longer. */
 export const largeMetadata = 32_000
 
 const commitLargeMetadata = command(1, { group }, function* (state: StrictKafkaState, { group }) {

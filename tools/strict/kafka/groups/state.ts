@@ -30,7 +30,10 @@ export interface StrictConsumerGroup {
 
 /** The groups of a run. The model gives up a group with members when it can no longer tell its state, and opens a new one. */
 export interface StrictGroups {
-  /** By group and partition. `of` tells whether the topic was deleted since. */
+  /**
+   * By group and partition. `of` is the partition's object at the time of the commit, which is another one after the topic is
+   * created again.
+   */
   readonly offsets: Map<string, Map<number, StrictCommittedOffset & { readonly of: StrictPartition | undefined }>>
   classic?: StrictClassicGroup | undefined
   consumers?: StrictConsumerGroup | undefined

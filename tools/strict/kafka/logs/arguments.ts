@@ -9,7 +9,10 @@ export const recordCount = fc.integer({ min: 1, max: 3 })
 
 export const isolation = oneOf("read_uncommitted", "read_committed")
 
-/** Most commands work on the first partition, so that its log grows. The last choice is one that was added. */
+/**
+ * Most commands work on the first partition, so that its log grows. A topic begins with two partitions, so 2 means one that was
+ * added, or else wraps around.
+ */
 const partition = oneOf(0, 0, 0, 0, 1, 1, 2)
 
 /** A command about one partition. It does nothing while the topic is deleted. */

@@ -42,7 +42,10 @@ function* deleteBefore(partition: StrictPartition, offset: number, expect: Expec
   if (logStart !== undefined) partition.start = Math.max(partition.start, logStart)
 }
 
-/** `given` is the offset of the request, which may be -1. */
+/**
+ * Deletes the records before `offset`, which must become the log start. `given` is the offset in the request, where -1 means the
+ * high watermark.
+ */
 function* cut(partition: StrictPartition, offset: number, given = offset): ExchangeSteps {
   if (partition.mayLag || offset <= partition.start) return
   const keepsRest = new FieldMatcher(`${offset} or less`, offset, (start) => start <= offset)
@@ -70,6 +73,7 @@ export const deleteRecordsFeature: StrictFeature<StrictKafkaState, KafkaCapabili
     "delete-all-records": onPartition(1, {}, deleteAll),
 
     "delete-records-again": onPartition(2, { back: fc.nat(2) }, function* (partition, { back }) {
+      // The last argument of `deleteBefore` is `writes`. This request must change nothing, so the run can go on after a wrong response.
       const { start } = partition
       const expect: Expect = [[rules["deleting-again-changes-nothing"], { logStart: start }]]
       if (start > 0) yield* deleteBefore(partition, Math.max(0, start - back), expect, false)

@@ -31,7 +31,7 @@ export function* readMissing({ partitions }: StrictKafkaState): ExchangeSteps {
   })
 }
 
-/** A batch of one small record has about 70 bytes. */
+/** The limits of a fetch in bytes, where 0 is none. A batch of one small record has about 70 bytes. */
 const limits = oneOf(0, 0, 0, 1, 1, 100, 200)
 
 export const fetchFeature: StrictFeature<StrictKafkaState, KafkaCapabilities> = {
@@ -44,7 +44,7 @@ export const fetchFeature: StrictFeature<StrictKafkaState, KafkaCapabilities> = 
     ),
 
     "fetch-beyond-the-end": onPartition(1, { isolation }, (partition, { isolation }) => {
-      // Another server may give more offsets to a transaction.
+      // Another server may use more offsets for a transaction than the oracle knows of, so this then goes far beyond the end.
       const offset = partition.end + (isPlain(partition) ? 1 : 1000)
       const request = { partition: partition.index, offset, isolation, wait: waits.forNothing }
       return ask("fetch", request, {

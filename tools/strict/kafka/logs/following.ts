@@ -70,6 +70,8 @@ export const followingCommands = {
 
   "fetch-in-a-session": onPartition(1, {}, function* (partition, _, state) {
     if (!(yield* isQuiet(partition))) return
+    // The session epoch 0 opens a session, and 1 is the next one. So 5 is wrong. A broker may decline to open a session, and
+    // `hasSession` says whether it has.
     const position = { partition: partition.index, offset: partition.end, wait: waits.forNothing }
     const delivers = rules["sessions-deliver-new-records"]
     const { hasSession } = yield* ask(

@@ -1,3 +1,5 @@
+// Commands that send requests about topics which must change nothing. `tryTopic` is a CreateTopics that must create no topic.
+
 import * as fc from "fast-check"
 import { command, oneOf } from "../../core/feature.ts"
 import { convention, defineRules } from "../../core/rule.ts"
@@ -106,6 +108,7 @@ export const invalidTopicCommands = {
       { other: "validated", partitions: offer.partitions ?? 2, validateOnly: true },
       { says: "create another topic with validateOnly", expect: [[rule, {}]] },
     )
+    // The first broker must then say that this topic does not exist.
     yield* describeMissing(0, "validated", rule)
   }),
 }

@@ -76,6 +76,8 @@ export function expectHidden(
 export function matchStableOffset(partition: StrictPartition): FieldMatcher<number> {
   const stable = lastStableOffset(partition)
   const begin = partition.log.find(({ transaction }) => transaction?.outcome === "open")?.offset ?? stable
+  // `begin` is the first record of the oldest open transaction, which is below `stable` only if it was deleted. No unstable record
+  // may lie below the given offset, and no record before `begin` at or above it.
   const isAmong = (given: number): boolean =>
     given >= 0 && partition.log.every(({ offset }) => (offset < given ? offset < stable : offset >= begin))
   return new FieldMatcher(String(stable), stable, isAmong)

@@ -42,8 +42,8 @@ const rules = defineRules({
 type Timed = StrictLogEntry & { readonly time: number }
 
 /**
- * The records that were not deleted, if their times are known. Markers have the broker's time, and so have all records of a
- * topic with LogAppendTime, which a fetch shows.
+ * The records that were not deleted, or none if their times are not known. That is so with markers, which have the broker's time,
+ * and in a topic with LogAppendTime. A fetch of the last record shows the second case, because it then returns no `times`.
  */
 function* readTimedRecords(partition: StrictPartition): ExchangeSteps<readonly Timed[]> {
   const { log, start, end } = partition
@@ -112,7 +112,7 @@ export const offsetsFeature: StrictFeature<StrictKafkaState, KafkaCapabilities> 
       if (latest !== undefined) yield* find(partition, "largest time", rules["largest-time-finds-its-record"], latest)
     }),
 
-    // Other records have multiples of 10, so no two times are the same.
+    // The second record keeps its time, and the others move 25 ms back. Ordinary records are 10 ms apart, so no two times are the same.
     "produce-out-of-time-order": onPartition(3, { count: recordCount }, (partition, { count }, state) => {
       const records = newRecords(state, count).map((record, at) =>
         at === 1 ? record : { ...record, time: (record.time ?? 0) - 25 },

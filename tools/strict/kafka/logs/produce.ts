@@ -72,6 +72,7 @@ export const produceFeature: StrictFeature<StrictKafkaState, KafkaCapabilities> 
       { count: recordCount, shape: fc.constantFrom(...(Object.keys(shapes) as (keyof typeof shapes)[])) },
       function* (partition, { count, shape }, state) {
         const change: (record: StrictRecord) => Partial<StrictRecord> = shapes[shape]
+        // The second record stays plain, so that a batch can have both kinds.
         const records = newRecords(state, count).map((one, at) => (at === 1 ? one : { ...one, ...change(one) }))
         yield* write(partition, records)
         yield* read(partition, partition.end - count)

@@ -11,7 +11,7 @@ import { describeIsolation, settle } from "./ends.ts"
 import { expectHidden, hasTransactions, isolationRules, listVisibleRecords, matchStableOffset } from "./isolation.ts"
 import { readRules as rules } from "./read-rules.ts"
 
-/** Milliseconds that a broker may wait. It has no reason to if records are due. */
+/** The max wait of a fetch in milliseconds. It is long only if records are due, because the broker then has no reason to wait. */
 export const waits = { forRecords: 500, forNothing: 10 } as const
 
 export const toOffsetValues = (entries: readonly StrictLogEntry[]): OffsetValuePairs =>
@@ -58,6 +58,8 @@ function expectRecords(
 ): readonly RuleExpectation<StrictFetchResponse>[] {
   const { offset, isolation, maxBytes } = request
   const isCommitted = isolation === "read_committed"
+  // An entry's `batch` is the first offset of its batch. `next` is where Kafka itself would end the response: with a limit of one
+  // byte, after one batch.
   const batch = partition.log.find((entry) => entry.offset === offset)?.batch
   const batchEnd = (partition.log.findLast((entry) => entry.batch === batch)?.offset ?? offset) + 1
   const end = Math.max(offset, isCommitted ? lastStableOffset(partition) : partition.end)

@@ -33,6 +33,7 @@ export const produceToSeveral = command(2, { count: recordCount }, function* (st
   if (partitions.length < 2) return
   const batches = partitions.map(({ index }) => ({ partition: index, records: newRecords(state, count) }))
   const ends = partitions.map(({ end }) => end)
+  // Each result is an offset, or the name of an error, which is not a number and so fails the comparison.
   const areAppended = (given: readonly (number | string)[]): boolean =>
     partitions.every((partition, at) => Number(given[at]) >= recordsEnd(partition))
   const results = new FieldMatcher(`[${ends.join(", ")}]`, ends, areAppended)

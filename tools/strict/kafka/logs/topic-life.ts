@@ -43,6 +43,7 @@ export function grow(state: StrictKafkaState, { partitions = 0 }: StrictResponse
 
 export function* createTopic(state: StrictKafkaState, wanted: number): ExchangeSteps {
   const { oldTopicId, offer } = state
+  // A server's policy may demand a certain number of partitions.
   const partitions = offer.partitions ?? wanted
   const served = { partitions: somePartitions(partitions) }
   // Old servers give a topic no id.
@@ -59,7 +60,10 @@ export function* createTopic(state: StrictKafkaState, wanted: number): ExchangeS
   state.topicId = response.topicId
 }
 
-/** Returns whether the topic is deleted now. What a deletion does to an open transaction depends on timing. */
+/**
+ * Deletes the topic, and returns whether it is gone. It sends nothing while a transaction is open, because what a deletion does to
+ * that depends on timing.
+ */
 export function* deleteTopic(state: StrictKafkaState): ExchangeSteps<boolean> {
   if (state.partitions === undefined) return true
   if (hasOpenTransaction(state)) return false

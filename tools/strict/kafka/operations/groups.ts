@@ -8,7 +8,7 @@ export interface JoiningMember {
   readonly name: string
   readonly instance?: string | undefined
   readonly protocols: readonly string[]
-  /** Its metadata for a protocol is the name of that protocol, and this. */
+  /** The member's metadata for a protocol is the name of that protocol, followed by this text. */
   readonly note: string
   /** Milliseconds for which a rebalance waits for this member. By default, longer than a run takes. */
   readonly rebalanceTimeout?: number | undefined
@@ -85,7 +85,7 @@ export interface ClassicOperations {
   }
 }
 
-/** The same for groups of KIP-848. */
+/** Requests of the members of KIP-848 groups, and about them. */
 export interface ConsumerOperations {
   /** One heartbeat of each consumer, in this order. Epoch 0 joins, and -1 leaves. The response says what each must own now. */
   readonly consumerHeartbeats: {

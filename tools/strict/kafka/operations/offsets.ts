@@ -1,3 +1,5 @@
+// The requests about committed offsets that the strict oracle can ask for. The client in tools/test/kafka sends them.
+
 /** The position of a group in a partition of the run's topic. */
 export interface StrictCommittedOffset {
   readonly partition: number

@@ -1,3 +1,5 @@
+// The requests of producers that the strict oracle can ask for. The client in tools/test/kafka sends them.
+
 import type { LogOperations, StrictBatch } from "./logs.ts"
 
 /** What InitProducerId gives out. The id has 64 bits, so it is text. */

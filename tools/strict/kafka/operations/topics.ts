@@ -1,3 +1,5 @@
+// The requests about topics and brokers that the strict oracle can ask for. The client in tools/test/kafka sends them.
+
 /** Names a topic beside the run's own. The client puts the name of the run before it. */
 interface Other {
   readonly other?: string | undefined

@@ -49,7 +49,10 @@ function adoptIdentity(
   producer.session = { by: { ...by, producerId, epoch }, sequences: new Map() }
 }
 
-/** The coordinator answers before it writes the markers, so this waits for them. */
+/**
+ * Notes the end of the open transaction. The coordinator responds before it writes the markers, so this waits for one marker in
+ * each partition, and for the offsets of each group.
+ */
 function* close(state: StrictKafkaState, producer: StrictTransactionalProducer, end: EndTxnKind): ExchangeSteps {
   const { open } = producer
   if (open === undefined) return
@@ -95,6 +98,7 @@ export function* repeatEnd(at: TransactionalWriter, end: EndTxnKind): ExchangeSt
     ? [kip890Rules["repeated-ends-give-the-same-epoch"], { producerId, epoch }]
     : [rules["ends-can-be-repeated"], {}]
   yield* sendEnd(ended, end, [same])
+  // The repeated end must have added no marker.
   yield* awaitMarkers([at.partition], 0)
 }
 
@@ -110,7 +114,7 @@ export function* reverseEnd(at: TransactionalWriter, end: EndTxnKind): ExchangeS
 export function* endNothing(at: TransactionalWriter, end: EndTxnKind): ExchangeSteps {
   const { producer } = at
   yield* endOpen(at, "commit")
-  // In the first protocol, an end after another one would be a copy of it, or its opposite.
+  // In the first protocol, an end after another one would count as a retry of it, or as its opposite. So a new instance starts first.
   if (producer.ended !== undefined && !hasKip890(producer)) yield* replace(at)
   if (hasKip890(producer) && end === "abort") yield* finish(at, end, kip890Rules["aborts-need-no-transaction"])
   else yield* sendEnd(producer.session, end, invalidState(rules["ends-need-a-transaction"]))

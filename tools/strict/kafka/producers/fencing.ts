@@ -19,7 +19,7 @@ type Stale = (
   fenced: (...errors: ErrorNames) => readonly RuleExpectation<object>[],
 ) => ExchangeSteps
 
-/** Old API versions have only the second one. */
+/** The errors with which a coordinator fences a request. Old API versions have only the second one. */
 const ofCoordinators: ErrorNames = ["PRODUCER_FENCED", "INVALID_PRODUCER_EPOCH"]
 
 export const staleWrite: Stale = (at, old, fenced) => sendBatch(at, old, 1, fenced("INVALID_PRODUCER_EPOCH"))
@@ -47,7 +47,10 @@ function* sendStale(at: TransactionalWriter, old: ProducerEpochState, rule: Stri
   if (hasKip890(at.producer) && at.producer.open === undefined) yield* findNoTransaction(at.producer)
 }
 
-/** Without an open transaction, the last end can still be sent again. If there is none, a commit fails. */
+/**
+ * Checks that the rejected request has begun no transaction. The last end must then still succeed if it is sent again. If this
+ * instance has ended none, a commit must fail.
+ */
 function* findNoTransaction({ session, ended }: StrictTransactionalProducer): ExchangeSteps {
   const rule = kip890Rules["fenced-requests-begin-nothing"]
   if (ended === undefined) yield* sendEnd(session, "commit", [[rule, anyError("INVALID_TXN_STATE")]])
@@ -78,7 +81,10 @@ export function* sendLateWrite(at: TransactionalWriter, end: EndTxnKind, hasNext
   yield* sendStale(at, old, kip890Rules["late-writes-are-fenced"], staleWrite)
 }
 
-/** In the first protocol, this would end the next transaction (KAFKA-17754). */
+/**
+ * Sends the end of a transaction again during the next one. In the first protocol, that would end the next transaction
+ * (KAFKA-17754).
+ */
 export function* sendLateEnd(at: TransactionalWriter, end: EndTxnKind): ExchangeSteps {
   const old = yield* transact(at, end)
   yield* produce(at, 1)

@@ -51,7 +51,10 @@ export const idempotence: StrictFeature<StrictKafkaState, KafkaCapabilities> = {
 /** An epoch has 16 bits, and a command raises it at most twice. A server may give a producer any epoch to begin with. */
 const usableEpochMax = 2 ** 15 - 3
 
-/** A command of one of two producers. `count` is from 1 to `most`. */
+/**
+ * A command of one of two producers. `count` is a random number from 1 to `most`, which each command uses in its own way: as a
+ * number of records, as a sequence number, or as how many batches it goes back.
+ */
 function idempotentCommand(
   weight: number,
   run: (writer: IdempotentWriter, count: number) => ExchangeSteps,

@@ -18,6 +18,10 @@ const noGroup = "GROUP_ID_NOT_FOUND"
 /** OffsetFetch v7 brought `requireStable`. */
 const hasStableReads = ({ offer }: StrictKafkaState): boolean => (offer.versions.OffsetFetch?.[1] ?? 0) >= 7
 
+/**
+ * The group whose transactional offsets belong to this partition. Its `committed` offset is -1 at first, and `pending` is the
+ * offset of an open transaction.
+ */
 export function groupOf({ state, partition }: TransactionalWriter): TransactionalOffsetGroup {
   const { groups } = state.producers
   const group = groups.get(partition) ?? { name: `x${groups.size + 1}`, partition: partition.index, committed: -1 }
@@ -50,7 +54,8 @@ export function* advanceOffset(at: TransactionalWriter, step: number): ExchangeS
   const { state, producer } = at
   const group = groupOf(at)
   const isAdded = producer.open?.groups.has(group) === true
-  // Of two open transactions with offsets, the order in the coordinator's log would decide.
+  // Another producer's open transaction has an offset in this group. With two, the order in the coordinator's log would decide the
+  // result.
   if (!isAdded && group.pending !== undefined) return
   if (!isAdded && !hasKip890(producer)) {
     yield* sendAddGroup(producer.session, group, [accepted])
@@ -78,7 +83,10 @@ export function* awaitOffset(state: StrictKafkaState, group: TransactionalOffset
   yield* read(group, hasStableReads(state), hasStableReads(state) ? [settled, shown] : [shown])
 }
 
-/** Some servers have an error for a group without offsets. The feature of committed offsets reports that. */
+/**
+ * The responses that show the committed offset. Some servers return an error for a group without offsets. That is allowed here,
+ * because the feature `committed-offsets` reports it.
+ */
 function unchanged({ committed }: TransactionalOffsetGroup): readonly ResponsePattern<Fetched>[] {
   return [{ offsets: [committed] }, ...(committed === -1 ? [{ error: noGroup }] : [])]
 }

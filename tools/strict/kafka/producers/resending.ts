@@ -61,9 +61,10 @@ export function* cutAndResend(writer: IdempotentWriter, count: number): Exchange
     [acknowledged, { offset: atLeast(recordsEnd(partition), end) }, { error: duplicate }],
     [rules["resent-batches-get-their-offset"], {}],
   ]
+  // DUPLICATE_SEQUENCE_NUMBER has no offset, so the batch is then assumed to be at the former end of the log.
   const { error, offset = end } = yield* send(writer, batch, expect, again)
   remember(writer, { ...batch, offset })
-  // This error does not say that all replicas have the batch.
+  // That error does not say that all replicas have the batch, so reads may lag.
   partition.mayLag ||= error !== undefined
   yield* checkNoDuplicate(partition, end, count)
 }
@@ -78,7 +79,7 @@ function* checkNoDuplicate({ index, log }: StrictPartition, from: number, count:
   yield* ask("fetch", request, {
     says: describeFetch(request),
     expect: [[once, { records: new FieldMatcher(description, right, (records) => !records.some(isDuplicate)) }]],
-    // The model does not know a copy, so the run ends if there is one.
+    // The oracle's log cannot hold a duplicate, so the run ends if there is one.
     writes: true,
   })
 }

@@ -88,6 +88,7 @@ function ruleOfNext(writer: IdempotentWriter): StrictRule {
     const isDeleted = last.offset + last.records.length <= partition.start
     return rules[isDeleted ? "producers-outlive-their-records" : "next-sequence-is-written"]
   }
+  // A topic that is created again has new partition objects. So the same index under another object belongs to the deleted topic.
   const wroteToIndex = [...producer.written.keys()].some((old) => old.index === partition.index)
   if (wroteToIndex && !producer.written.has(partition)) return rules["new-topics-know-no-producer"]
   return rules[producer.epoch > producer.firstEpoch ? "new-epochs-begin-at-sequence-0" : "next-sequence-is-written"]

@@ -158,7 +158,7 @@ function* readAfter(
   yield* read(partition, from, "read_committed", maxBytes || undefined)
 }
 
-/** A partition gets a marker even if it gets no record. */
+/** Adds every partition to the transaction. Each gets a marker at its end even without a record, but none may get one now. */
 function* addAll({ state: { partitions = [] }, producer }: TransactionalWriter): ExchangeSteps {
   yield* add(producer, partitions)
   yield* awaitMarkers(partitions, 0)

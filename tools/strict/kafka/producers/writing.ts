@@ -76,7 +76,7 @@ export function* produce(at: TransactionalWriter, count: number): ExchangeSteps 
   const joins = !isAdded && hasKip890(producer)
   yield* sendBatch(at, producer.session, count, [
     joins ? [kip890Rules["writes-join-the-transaction"], {}] : accepted,
-    // Some servers mark the start of a transaction too.
+    // Some servers mark the start of a transaction too. So a gap before its first batch counts under the rule about markers.
     ...expectAppended(partition, isAdded ? undefined : rules["markers-take-one-offset"]),
   ])
 }

@@ -24,6 +24,8 @@ export const ephemeral: StrictFeature<StrictZooKeeperState, ZooKeeperCapabilitie
       if (parent !== undefined) yield* write(state, session, createPart(state, "create", childOf(parent, "x")))
     }),
     close: inSession(3, { place: anyPlace }, function* (state, _, { client, place }) {
+      // The next of the three clients reads what the close has left. `verify` syncs its session, and expects the node as the
+      // newest tree has it.
       const other = yield* ensureSession(state, (client + 1) % 3)
       for (const path of yield* close(state, client))
         yield* verify(state, other, path, ephemeralRules["close-removes-ephemerals"])
@@ -41,6 +43,7 @@ export const sequential: StrictFeature<StrictZooKeeperState, ZooKeeperCapabiliti
       6,
       { place: oneOf<number>(0, 0, 1, 2), ephemeral: rarely },
       (state, session, { place, ephemeral }) => {
+        // With `place` 0, which half of the calls have, the parent is the root.
         const path = childOf(place === 0 ? "/" : pickExistingPath(treeOf(state), place - 1), "s-")
         return write(state, session, { ...createPart(state, "create", path), sequential: true, ephemeral })
       },

@@ -37,6 +37,7 @@ function nextPart(
   if (kind === "ephemeral")
     return [{ ...createPart(state, "create", pickValidPath(tree, "create", place)), ephemeral: true }]
   const part = createPart(state, kind, pickValidPath(tree, kind, place))
+  // `withVersion` requires the version of the node plus a number, so 0 gives the right version, and 1 a wrong one.
   return [kind === "check" ? withVersion(tree, part, 0) : part]
 }
 

@@ -26,7 +26,7 @@ const validWrite = (weight: number, f: StrictWritePart["f"]): StrictCommand<Stri
     write(state, session, createPart(state, f, pickValidPath(treeOf(state), f, place))),
   )
 
-/** Mostly refused. */
+/** A write to any path, which the server mostly refuses. */
 const blindWrite = (f: StrictWritePart["f"]): StrictCommand<StrictZooKeeperState> =>
   inSession(2, { place: anyPlace }, (state, session, { place }) =>
     write(state, session, createPart(state, f, pickAnyPath(place))),
@@ -79,6 +79,7 @@ export const nodes: StrictFeature<StrictZooKeeperState, ZooKeeperCapabilities> =
 /** The commands that give the other features something to work on. */
 export const basics = ["create", "set", "delete", "read"]
 
+/** A set or a delete that requires the version of its node plus one of `offsets`, so only 0 gives the right version. */
 const versionedWrite = (weight: number, offsets: readonly number[]): StrictCommand<StrictZooKeeperState> =>
   inSession(
     weight,
@@ -96,7 +97,7 @@ export const stat: StrictFeature<StrictZooKeeperState, ZooKeeperCapabilities> = 
   uses: [...basics, "writeOddBytes", "close"],
 }
 
-/** The `age` of a call chooses between create and create2. */
+/** This feature has no command of its own. The `age` of a call chooses between the requests create and create2. */
 export const create2: StrictFeature<StrictZooKeeperState, ZooKeeperCapabilities> = {
   name: "create2",
   rules: create2Rules,

@@ -25,10 +25,10 @@ import { commit } from "../watches.ts"
 import { expectRisingZxid, zxidIn } from "../writes.ts"
 import { basics } from "./nodes.ts"
 
-/** How many servers further a session resumes. */
+/** After a cut, a session resumes on the server that is so many places further in the list. */
 const hop = oneOf<number>(0, 1, 2)
 
-/** A server may refuse, or open a new session. */
+/** Tries to resume a session that is closed, or with a wrong password. A server may refuse, or open a new session. */
 function* resumeInVain(session: StrictSession, server: number, hasPassword: boolean): ExchangeSteps {
   const rule = sessionRules[hasPassword ? "closed-sessions-stay-closed" : "resume-needs-the-password"]
   const says = describeInSession(
@@ -55,6 +55,7 @@ function* pipeline(
     expectRisingZxid(state, values.length),
   ] as const
   const response = yield* ask("pipeline", { session: session.number, path, values }, { says, expect, writes: true })
+  // Each set adds a moment to the oracle's log. The response has only the zxid of the last one.
   for (const value of values) {
     const { tree, changes } = planWrites(state, session, [{ f: "set", path, value }])
     commit(state, { tree, changes, zxid: value === values.at(-1) ? zxidIn(state, response) : undefined })

@@ -119,14 +119,17 @@ const emptyGroup = command(1, {}, function* (state: StrictKafkaState) {
 })
 
 /**
- * A rebalance waits for the longest timeout among its members, and the members must sync within that time too. So the short timeout
- * counts only once the other member has left, and no slow machine can miss it.
+ * A member with a rebalance timeout of 50 ms misses a rebalance, and must be dropped. A rebalance waits for the longest timeout
+ * among its members, and the members must sync within that time too. So the short timeout counts only once the other member has
+ * left, and no slow machine can miss it.
  */
 const missRebalance = command(1, {}, function* (state: StrictKafkaState) {
+  // JoinGroup has a rebalance timeout only from version 1 on.
   if ((state.offer.versions.JoinGroup?.[1] ?? 0) < 1) return
   // The command needs a group of one, so it abandons any other, and `growGroup` opens a new one.
   if (state.groups.classic?.members.length !== 1) state.groups.classic = undefined
   const group = yield* growGroup(state, { rebalanceTimeout: 50 })
+  // The member that has joined last comes first, and is the one with the short timeout.
   const [absent, other] = group?.members ?? []
   if (group === undefined || absent === undefined || other === undefined) return
   // The oracle abandons the group here, because the timeout is about to remove its last member.

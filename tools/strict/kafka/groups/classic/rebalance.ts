@@ -12,7 +12,7 @@ import { describeMember } from "../commits.ts"
 import { newName, type StrictClassicGroup } from "../state.ts"
 import { classicRules as rules } from "./rules.ts"
 
-/** Undefined if a response has made the model stop tracking the group. */
+/** Steps that return the group in the phase that they have reached, or undefined if a response has made the oracle give it up. */
 type Reached = ExchangeSteps<StrictClassicGroup | undefined>
 
 export const namesOf = (members: readonly { readonly name: string }[]): string[] => members.map(({ name }) => name)
@@ -26,7 +26,10 @@ export const senderOf = ({ generation }: StrictClassicGroup, { name, instance }:
 export const commonProtocols = (members: readonly JoiningMember[]): readonly string[] =>
   firstMember.protocols.filter((protocol) => members.every(({ protocols }) => protocols.includes(protocol)))
 
-/** What must hold when these members have joined together. */
+/**
+ * What must hold when these members have joined together. Each list in a `JoinRound` has the distinct values among their
+ * responses, so a list of one means that they agree. `lastGeneration` is -1 for a new group.
+ */
 function expectJoinRound(
   members: readonly JoiningMember[],
   lastGeneration: number,
@@ -91,6 +94,8 @@ export function* rebalance({ groups }: StrictKafkaState, group: StrictClassicGro
   const member = { ...joiner, note }
   const others = group.members.filter(({ name }) => name !== member.name).map((other) => ({ ...other, note }))
   const members = [member, ...others]
+  // `othersAlerted` says that a heartbeat of the other members was refused, so that they have joined too. If the join itself
+  // fails, that violates the next expectation and not this one.
   const alert = [
     rules["heartbeats-announce-a-rebalance"],
     { othersAlerted: true },

@@ -76,11 +76,12 @@ export const actAfterLeaving = command(2, takes, function* (state: StrictKafkaSt
   if (group === undefined || member === undefined) return
   yield* leave(group, member)
   group = yield* ensureStableGroup(state)
-  // It knows the current generation, so only its id can give it away.
+  // The former member sends the current generation, so only its member id can show that it is a zombie.
   if (group !== undefined)
     yield* sendAsZombie(state, group, senderOf(group, member), given.request, "former-members-are-unknown")
 })
 
+/** Whether the server has the versions in which these requests carry a `group.instance.id`. */
 const hasStaticMembers = ({ versions }: KafkaCapabilities): boolean =>
   Object.entries({ JoinGroup: 5, SyncGroup: 3, Heartbeat: 3, LeaveGroup: 3 }).every(
     ([api, since]) => (versions[api]?.[1] ?? 0) >= since,

@@ -50,7 +50,10 @@ const describeConsumers = memberCommand(2, function* (_, { name: group, members,
   yield* ask("describeConsumers", { group }, { says: `describe the consumers of group ${group}`, expect, mayLag: true })
 })
 
-/** Kafka 3.9 lists version 0 of the API and refuses it. A server that has features such as Kafka's must have this one on. */
+/**
+ * Says what a server lacks for KIP-848. Kafka 3.9 lists version 0 of ConsumerGroupHeartbeat, and yet refuses it. So a server that
+ * has only that version, or that reports feature levels as Kafka does, must also have the feature `group.version` on.
+ */
 function lacks(offer: KafkaCapabilities): string | undefined {
   const { versions, levels } = offer
   const isOff = levels["metadata.version"] !== undefined || versions.ConsumerGroupHeartbeat?.[1] === 0

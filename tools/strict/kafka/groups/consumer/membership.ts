@@ -14,6 +14,7 @@ export const maxMembers = 3
 
 export function* join(state: StrictKafkaState, group: StrictConsumerGroup): ExchangeSteps {
   group.due = group.epoch + 1
+  // A heartbeat with epoch 0 joins the group, and one with epoch -1 leaves it.
   yield* sendHeartbeats(state, group, [{ name: newName(state.groups, "m"), epoch: 0, partitions: [] }])
 }
 

@@ -51,6 +51,7 @@ function* commitAsZombie(
 const fenced = rules["wrong-epochs-are-fenced"]
 const unknown = rules["former-consumers-are-unknown"]
 
+/** The member with an epoch that it has never had. An epoch has 32 bits. */
 const inFuture = (member: ConsumerAssignment): ConsumerAssignment => ({
   ...member,
   epoch: Math.min(member.epoch + 100, 2 ** 31 - 1),
@@ -59,7 +60,7 @@ const inFuture = (member: ConsumerAssignment): ConsumerAssignment => ({
 export const heartbeatInWrongEpoch = memberCommand(1, function* (state, group, member) {
   if (group.members.length === 1) yield* join(state, group)
   yield* sendRejectedHeartbeat(group, inFuture(member), fenced, "FENCED_MEMBER_EPOCH")
-  // A fenced member gives up its partitions. The server may have removed it already.
+  // A fenced member gives up its partitions. The server may have removed it already, so the empty list expects nothing of its leave.
   yield* leave(state, group, member, [])
 })
 
@@ -68,7 +69,10 @@ export const heartbeatAfterLeaving = memberCommand(1, function* (state, group, m
   yield* sendRejectedHeartbeat(group, member, unknown, "UNKNOWN_MEMBER_ID")
 })
 
-/** Since KIP-1251, an old epoch is good enough for a partition that the member has owned since then. */
+/**
+ * Since KIP-1251, an old epoch is good enough for a partition that the member has owned since then. So this commits in the
+ * previous epoch only for a partition that the member does not own, and otherwise in a future epoch.
+ */
 export const commitInWrongEpoch = memberCommand(2, function* (state, group, member) {
   const own = [...member.partitions, ...(group.held.get(member.name) ?? [])]
   const partitions = partitionNumbers(state).filter((partition) => !own.includes(partition))

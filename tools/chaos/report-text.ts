@@ -96,7 +96,9 @@ export function describeRepeats({ repeats, reruns, confirmation }: FailureOf): s
 
 const describeViolated = ({ property }: FailureOf): string => `${property}. ${descriptionOf(property)}`
 
-/** Why Kafka allows a failure, and the option that accepts it. */
+/**
+ * Why Kafka allows a failure, and the option that accepts it. `describeRemedies` does not read the two empty fields.
+ */
 export const describeAllowance = ({ cause, accept }: FailureOf): readonly string[] =>
   describeRemedies({ property: "", says: "", cause, ...(accept && { accept }) })
 

@@ -31,6 +31,7 @@ export class ChaosConfigFile {
     this.#document = document
     if (findKind(document.data) === "chaos")
       throw this.errorAt([], "expected options, found a saved failure. Pass it with --replay")
+    // A file in an older format is migrated to the newest one.
     this.#document = openStored(document, "chaos-options", optionsMigrations)
     const { data } = this.#document
     if (!isRecord(data)) throw this.#unexpected([], "options such as input: orders")

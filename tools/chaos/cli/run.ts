@@ -24,6 +24,7 @@ export async function runChaos(words: readonly string[], flags: ChaosValues, io:
   const request = parseChaosRequest(words, flags, (message) => io.err(`note: ${escapeControlCharacters(message)}`))
   const { kafka, replay, "set-file": files } = request.values
   noteRelease(kafka, io)
+  // Without files of broker settings, the note describes the default replication, which is what `false` asks for.
   if (!files && !replay && !request.options.zookeeper)
     io.err(`note: Each run gets a new cluster. ${describeSetup(false)}`)
   if (request.options.logs) createLogFolder(request.options.logs)

@@ -64,6 +64,7 @@ export function serializeFailure(
     plan: failure.plan,
     ...(needs.length > 0 && { needs }),
   }
+  // `strip` drops every option that the schema does not list, such as those of `unsavedOptions`.
   return `${JSON.stringify({ format, timeline, ...contents.strip().encode(all), profile }, null, 2)}\n`
 }
 

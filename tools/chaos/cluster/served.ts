@@ -73,6 +73,7 @@ export function adaptServedCluster(served: ServedCluster): ChaosCluster {
         return { ...status, topic: name.slice(0, dash), index: Number(name.slice(dash + 1)) }
       }),
     brokerState: (broker) => served.status().brokers[broker],
+    // The last argument is the time for which the write retries through faults.
     produce: (topic, record) => served.produce(topic, record, Number.POSITIVE_INFINITY),
     records: (topic, from) => readRecords(served, topic, from),
     committedOffsets: (group) =>

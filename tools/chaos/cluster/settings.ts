@@ -18,7 +18,7 @@ export const brokerSettings = ({ set }: ChaosSetup): NonNullable<ClusterOptions[
   ...withoutCleaning,
 })
 
-/** The topics that exist before the application starts. */
+/** The topics that exist before the application starts. By default, each has 3 partitions. */
 export const initialTopics = ({
   input,
   output,

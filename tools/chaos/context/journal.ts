@@ -4,6 +4,7 @@ import { buildLedger, type RecordLedger } from "../judge/ledger.ts"
 import { computeRunState, type KafkaRunState } from "../judge/run-state.ts"
 import type { RunSpecification } from "../judge/specification.ts"
 
+/** The ledger depends only on these events, so it is built again only after one of them. */
 const ledgerEventKinds: readonly KafkaEventKind[] = ["input", "output", "removal", "cleaned", "report", "work"]
 
 /** The events of a run on Kafka, and what follows from them. */

@@ -66,6 +66,8 @@ export class TopicReader {
       ),
     )
     const logStarts = new Map(cluster.partitions().map((one) => [`${one.topic}-${one.index}`, one.logStartOffset]))
+    // Each known output is taken out of `stored`. One that is not there has vanished, and what is left in `stored` is
+    // new.
     for (const { sink, slot, place } of journal.events.output) {
       if (!place || stored.delete(`${sink} ${slot}`) || this.#compacted.has(`${sink} ${slot}`)) continue
       if (place.offset >= (logStarts.get(place.partition) ?? 0)) journal.add("removal", { sink, slot })

@@ -183,7 +183,8 @@ async function reproduce<Setup extends SearchSetup<Run>, Run extends FinishedRun
   const facts = { shrunkFrom: found.plan.length, foundAfter: runner.seconds, reruns: 0 }
   // `setup.plan` is set if the user replays a given plan, which is not shrunk.
   const replayed = fired.length > 0 ? setup.plan : undefined
-  // A replay is a rerun already, so a loss needs only its control.
+  // A replay is itself a rerun. So a violation that a slow machine cannot explain gets 0 further reruns, and only its
+  // control. `runsSoFar` is the number of runs with faults that the replay has made.
   if (replayed && !violation.mustRepeat) {
     const control = await rerun(setup, runner, trial, replayed, 0)
     return "undecided" in control

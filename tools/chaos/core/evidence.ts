@@ -50,6 +50,7 @@ const shorten = <T>(all: readonly T[], most: number, gap: readonly T[] = []): re
  * stuck.
  */
 function selectExcerpt(run: RunDescription): readonly string[] {
+  // A source such as `--load` is one of the user's shell commands. The excerpt of a violation leaves their lines out.
   const all = run.log.lines.filter(
     ({ source, line }) => !noise.test(line) && !(run.violation && source.startsWith("--")),
   )
@@ -122,6 +123,7 @@ export function buildFailure<Property extends string>(
 ): ApplicationFailure<Property> {
   // If the violation is an event, such as a crash, the timeline ends there.
   const end = run.entries.findLastIndex((one) => one.says === says)
+  // The first entry is left out. It is normally the start of the first instance.
   const lines = [...groupBy(run.entries.slice(1, end < 0 ? undefined : end), (one) => one.says)]
     .filter(([line]) => line !== says)
     .map(([line, { length }]) => (length > 1 ? `${line} (${length} times)` : line))

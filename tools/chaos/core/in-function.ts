@@ -29,6 +29,7 @@ export function startFunction(
   host: InstanceHost,
   { service, beforeStop }: FunctionOptions,
 ): RunningInstance {
+  /** Set once the instance has ended. It lets the requests go on that have been held since then. */
   let release: (() => void) | undefined
   let stopping: Promise<unknown> | undefined
   function end(error?: string): void {

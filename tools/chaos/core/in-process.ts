@@ -42,6 +42,7 @@ export function startProcess(command: readonly string[], host: InstanceHost, onR
     kill,
     stop: () => signal("SIGTERM"),
     pause() {
+      // `hasGroups` is false on Windows, which has no SIGSTOP. There, a pause only holds the instance's requests back.
       if (!hasGroups) return host.silence()
       signal("SIGSTOP")
       return () => signal("SIGCONT")

@@ -6,7 +6,10 @@ import type { FaultKindOf, FinishedRun, PropertyOf } from "./finished-run.ts"
 
 type FindingOf<Run extends FinishedRun> = OptionalPropertyFinding<PropertyOf<Run>, FaultKindOf<Run>>
 
-/** What one run has shown about one optional property. A run can have several, such as one for each crash. */
+/**
+ * What one run has shown about one optional property. A run can have several, such as one for each crash. `after` has
+ * the faults that preceded it, and `line` is the last error in the log of an instance that has crashed.
+ */
 export type OptionalObservation<Run extends FinishedRun> = Pick<
   FindingOf<Run>,
   "property" | "outcome" | "says" | "after" | "line"

@@ -124,6 +124,7 @@ export async function tryOnRealServers<Setup extends SearchSetup<Run>, Run exten
   controlChanges: (found: FailedChaosRun<Run>) => Partial<Setup> | undefined,
 ): Promise<RealTrial<Run>> {
   const { release } = setup.realServers
+  // `--runs` sets the number of attempts only if the user has given the plan. Otherwise it limits the search.
   const attemptsMax = (setup.plan && setup.runs) ?? defaultAttempts
   const attempts: Run[] = []
   while (attempts.length < attemptsMax && !areConvincing(attempts.filter(hasFailed)) && !setup.shouldStop?.()) {

@@ -38,6 +38,7 @@ export class EventRecorder<Data extends LifecycleEventData> {
   add<Kind extends keyof Data & string>(kind: Kind, data: Data[Kind]): number {
     if (this.#isSealed) return this.#count
     const event = { ...data, at: this.now, number: this.#count++ }
+    // Events beyond the limit are dropped. That makes the run undecided, unless they are only error responses.
     if (this.#events[kind].length < eventsMax) this.#events[kind].push(event)
     else if (kind !== "error" && this.#events.harnessError.length === 0)
       this.add("harnessError", { message: `a run passed the limit of ${eventsMax} ${kind} events. ${this.#advice}` })

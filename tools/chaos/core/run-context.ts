@@ -82,6 +82,7 @@ export async function withRunContext<Run extends FinishedRun>(
     defer(() => rm(dir, { recursive: true, force: true, maxRetries: 3 }))
     const port = setup.servicePort ?? (await freePort(defer))
     const extraPorts = new ExtraPorts(setup, defer)
+    // The user's shell commands get the placeholders of slot 1. The caller adds the addresses of its servers.
     await extraPorts.reserve(1)
     const placeholders = { brokers: [], proxies: [], port, extraPorts: extraPorts.byInstance, run, instance: 1, dir }
     const result = await perform({

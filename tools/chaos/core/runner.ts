@@ -85,6 +85,7 @@ export class PlanRunner<Setup extends SearchSetup<Run>, Run extends FinishedRun>
     )
     this.#open.delete(count)
     if (hasFailed(result) && result.fired.length > 0) this.#failedRuns.push(result)
+    // A stopped run keeps its log if it has raised an early alarm, because the report may show that alarm.
     if (count > 0 && (hasPassed(result) || (wasStopped(result) && !hasStalled)))
       rmSync(result.log.file, { force: true })
     return result

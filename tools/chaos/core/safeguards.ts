@@ -43,6 +43,8 @@ export async function withSafeguards<Setup extends GuardedSetup, Report>(
   const { onFailure, onProgress } = setup
   const mask = createApplicationMask(setup)
   const descendants = new DescendantTracker()
+  // On Linux, the guard kills the check's processes even if Node itself is killed. It finds them by an inherited
+  // variable, the `marker`. The empty string says that it has no folder to remove.
   const guard = hasProcessTable ? startOrphanGuard("", descendants.marker) : undefined
   try {
     const report = await check({

@@ -42,6 +42,7 @@ export class PlanSchedule<Setup extends SearchSetup<Run>, Run extends FinishedRu
    * `--runs` or the time limit.
    */
   readonly #again: FaultPlanJob<Setup, Run>[] = []
+  /** The fixed plans so far, as JSON. The empty plan counts as seen, because calibration has run it. */
   readonly #seen = new Set(["[]"])
   readonly #retried = new Set<FaultKindOf<Run>>()
   readonly #failures: FaultPlanOf<Run>[] = []
@@ -160,6 +161,8 @@ export class PlanSchedule<Setup extends SearchSetup<Run>, Run extends FinishedRu
     const { seed = 1 } = this.#setup
     if (this.#randomLeft === 0) return undefined
     this.#randomLeft -= 1
+    // Without `noBias`, fast-check would favour small and extreme values. `path` selects the nth value that the seed
+    // generates, so each draw gives the next plan of one sequence.
     const random = fc.noBias(this.#source.random())
     for (let draw = 0; draw < drawsMax; draw += 1) {
       const [drawn = []] = fc.sample(random, { seed, path: `${this.#draws++}`, numRuns: 1 })

@@ -222,6 +222,7 @@ export abstract class FaultSearch<Setup extends SearchSetup<Run>, Run extends Fi
         if (hasFailed(result)) found = result
         return found !== undefined
       },
+      // Whether to take early alarms. Their confirmation runs beside the stalled run, so it needs parallel runs.
       setup.parallel !== 1 && !this.hasRecovered,
     )
     for (const job of open) this.schedule.add(job)

@@ -28,6 +28,7 @@ export class RunThrottle {
     })
   }
 
+  /** Resolves when a run ends. The value is false, so that the waiting loop counts the runs again. */
   #nextEnd(): Promise<false> {
     return new Promise((resolve) => {
       this.#onEnd = resolve

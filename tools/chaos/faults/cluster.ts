@@ -65,6 +65,7 @@ function explainBrokerNeeded(context: KafkaFaultContext, broker: number, impact:
   const tight = partitionsInUse(context).filter(
     ({ topic, isr, minInsyncReplicas }) => isVital(topic) && isr.includes(broker) && isr.length <= minInsyncReplicas,
   )
+  // For the advice: the topics that lack replicas, as `--topic` takes them, which is NAME:PARTITIONS:REPLICAS.
   const countPartitions = (topic: string): number => partitionsOf(cluster).filter((one) => one.topic === topic).length
   const topics = [
     ...new Set(

@@ -78,6 +78,7 @@ const secondInstance: KafkaFaultEffect = (context) => {
     message: `${name} joins as a second instance`,
     lanes: [name],
     async attempt() {
+      // It starts without a delay, in slot 2.
       second = await supervisor.start(0, 2)
       await waitUntil(context, () => second?.isMember || !supervisor.isStarting || !supervisor.living.includes(first))
       if (second?.isMember) return undefined

@@ -25,6 +25,7 @@ export const cleanFaults = faultNames.filter((kind) => kafkaFaults[kind].family 
 /** What an application with these requests lacks for a fault type. */
 export function findUnmetPrecondition(kind: FaultKind, requests: readonly string[]): string | undefined {
   const { needs } = kafkaFaults[kind]
+  // A prefix is enough, so that `dependency` also matches `dependency2`.
   const isMet = needs?.triggers.some((trigger) => requests.some((api) => api.startsWith(trigger)))
   return isMet ? undefined : needs?.otherwise
 }

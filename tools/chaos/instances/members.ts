@@ -20,6 +20,9 @@ const openSeconds = 1
 
 export const isLongTimeout = ({ ms = 0 }: RunningTimeout): boolean => ms > 1000 * timeoutSecondsMax
 
+/**
+ * `pendingId` is the timeout of a member id that the coordinator has handed out, and whose owner has not joined yet.
+ */
 const timeoutNames: Readonly<Record<string, string>> = { pendingId: "session", join: "rebalance", sync: "rebalance" }
 
 /** Such as "transaction timeout of 60 s". */

@@ -16,6 +16,7 @@ import { startCommand, startWithContext } from "./start.ts"
 const joinSeconds = 15
 /**
  * How long an instance must poll offsets to be at work. An ordinary consumer asks for them too, but then it fetches.
+ * `known` applies once calibration has shown that the application only polls.
  */
 const pollSeconds = { unknown: 5, known: 2 }
 
@@ -34,7 +35,8 @@ export class KafkaSupervisor extends Supervisor<ApplicationInstance> {
   readonly #work: Work
 
   constructor(context: KafkaRunContext, proxies: PlaceholderValues["proxies"], work: Work) {
-    // A consumer in a function stops only after its fetch or its join has ended.
+    // A consumer in a function stops only after its fetch or its join has ended. So during the cleanup, `drain` makes
+    // the model end long polls and rebalances at once.
     super(context, () => context.cluster.model?.drain())
     this.#context = context
     this.#proxies = proxies
@@ -65,6 +67,8 @@ export class KafkaSupervisor extends Supervisor<ApplicationInstance> {
     // On a fixed port, only a join is sure to come from an added instance.
     instance.isMember ||= api === "JoinGroup" || api === "ConsumerGroupHeartbeat"
     if (port && instance.slot > 1 && !instance.isMember) return
+    // If an instance sends its very first request to another broker than 1, its bootstrap list has that broker's
+    // address.
     this.knowsAllBrokers ||= !instance.isUp && broker > 1 && !port
     this.#seeUp(instance)
     if (api === (input.length > 0 ? "Fetch" : "Produce")) this.#seeAtWork(instance)

@@ -110,8 +110,10 @@ function chooseComparedFields(
   const stable = findStableFields(isTraced ? [inputField, ...candidates] : candidates, runs)
   const ends = runs.map((one) => [...lastOfEachKey(one).values()])
   const lastFields = stable.includes("key") ? findStableFields(candidates, ends) : []
+  // A cache merges other updates after a fault, so amounts and times are compared only in the last value of each key.
   const merged = hasCache && !isTraced ? [...findAmountFields(lastFields, outputs), ...lastFields.filter(isTime)] : []
   const fields = stable.filter((field) => !merged.includes(field))
+  // A running total has a different value in most outputs, and ends at the same maximum in each run.
   const totals = findAmountFields(wanted, outputs).filter(
     (field) =>
       ![...fields, ...lastFields].includes(field) &&

@@ -61,7 +61,8 @@ const findLostInput: Check = (expected, found) => {
 const findWrongLastValue: Check = (expected, found) => {
   const { sink, outputs, lastFields } = expected
   if (lastFields.length === 0) return undefined
-  // An old output that is delivered again is not a new value.
+  // An old output that is delivered again is not a new value. So a key is right if the expected value is in its last
+  // output, or in the last one that is no repeat of an earlier output (`firsts`).
   const firsts = [...bySignature(found, [inputField, ...lastFields]).values()].map(([first]) => first)
   const ends = [lastOfEachKey(found), lastOfEachKey(firsts)]
   for (const [key, wanted] of lastOfEachKey(outputs)) {

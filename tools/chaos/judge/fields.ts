@@ -23,6 +23,7 @@ export const isNumeric = (text: string): boolean => /^-?\d+(\.\d+)?$/.test(text)
 /** Such a number can equal an id by chance. */
 export const isSmallNumber = (text: string): boolean => text.length <= 5 && isNumeric(text)
 export const isIdField = (field: string): boolean => /(^|[\W_])(uu)?id$|I[dD]$|^key$/.test(field)
+/** Whether a text has a control character other than a tab or a line break. */
 export const isBinary = (text: string): boolean => /[^\P{Cc}\t\r\n]/u.test(text)
 
 function flattenJson(data: unknown, path: string, depth: number): readonly IdCandidate[] {
@@ -35,6 +36,7 @@ function flattenJson(data: unknown, path: string, depth: number): readonly IdCan
 
 function splitValue(value: string, isRow: boolean): readonly IdCandidate[] {
   const json = parseJson(value)
+  // A JSON field named `key` is renamed, because `key` stands for the record's own key.
   if (json) return flattenJson(json, "", 0).map(([field, text]) => [field === "key" ? "value.key" : field, text])
   // Kafka's IntegerSerializer and LongSerializer write these.
   if ((value.length === 4 || value.length === 8) && value.startsWith("\0\0"))
@@ -66,6 +68,7 @@ export const findBinaryStrings = (field: string, data: string): readonly IdCandi
       const length = data.charCodeAt(at) / unit
       const text = data.slice(at + 1, at + 1 + length)
       if (text.length !== length || !/^[\w-]{4,}$/.test(text)) continue
+      // The suffix numbers the strings: odd for Protobuf's unit of 1, and even for Avro's of 2, so that no names clash.
       found.push([`${field}#${2 * found.length + unit}`, text])
       at += length
     }

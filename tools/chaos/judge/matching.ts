@@ -20,7 +20,10 @@ interface IdentifiedInput {
   readonly names: readonly IdCandidate[]
 }
 
-/** `from` is the input field, and `to` the output field. `ids` has the inputs that it gives each output. */
+/**
+ * `from` is the input field, and `to` the output field. `ids` has the inputs that it gives each output. `isNumeric`
+ * says that its first value was a small number, which can match by chance.
+ */
 interface Link {
   readonly name: string
   readonly from: string
@@ -133,6 +136,7 @@ const isReliable = (link: Link): boolean => !link.isNumeric || isIdField(link.to
 /** The scores of a link. Links are compared by the first score, then by the second, and so on. Higher is better. */
 function rankLink(link: Link): readonly number[] {
   const all = [...link.ids.values()].flat()
+  // The average number of inputs for one output. Of two links that identify equally many inputs, the narrower one wins.
   const breadth = all.length / link.ids.size
   // The "id" of an output is often a serial number of its own.
   const hasSameName = link.from === link.to && link.to !== "id"

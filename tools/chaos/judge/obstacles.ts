@@ -85,7 +85,8 @@ export function explainUntestable(run: KafkaRunState, hints: LogHints = {}): str
   if (hasWorked || events.end[0]?.ending === "stopped") return undefined
   const obstacle = diagnoseStart(run, hints) ?? diagnoseProcessing(run)
   if (!obstacle || !hints.refusal) return obstacle
-  // A client that has got further may only have probed for that version.
+  // `hints.refusal` says that a broker has refused an API or a version. That is the obstacle if the application never
+  // connected. Otherwise its client may only have tried that version, so the refusal is added as a remark.
   return events.up.length === 0 ? hints.refusal : `${obstacle}\nAlso, ${hints.refusal}`
 }
 

@@ -62,7 +62,10 @@ const observeCrashes: Observer = (run, property) => {
   })
 }
 
-/** The property itself waits for longer than any run does here, so missing commits are at most a suspicion. */
+/**
+ * If `commits-catch-up` were enabled, the run would have waited longer for its commits. So missing commits are at most
+ * a suspicion.
+ */
 const observeCommits: Observer = (run, property) => {
   const { events } = run
   const [wait] = events.commitWait

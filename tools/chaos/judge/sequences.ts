@@ -40,6 +40,7 @@ export function checkOrder({ events, spec, inputs, stored }: KafkaRunState): Rec
   const count = reportCounts(events)
   const byId = new Map(inputs.map((input) => [input.id, input]))
   const ranks = new Map([...new Set([...inputs, ...events.report].map(({ id }) => id))].map((id, rank) => [id, rank]))
+  // Here a `lane` is a set of records that must stay in order: those with one input topic, key and output partition.
   const keyed = pairWithIds(stored).flatMap(({ id, output }) => {
     const input = byId.get(id)
     const wasSentOnce = !input && count("sent", id) === 1 && count("acknowledged", id) > 0
@@ -140,6 +141,7 @@ function findFirstFailure({ events, spec }: KafkaRunState): number {
 export function checkCleanRebalance(run: KafkaRunState): RecordCheckResult {
   if (run.inputs.length === 0) return [0]
   const end = findFirstFailure(run)
+  // `same[allowed]` is the first output beyond the allowed number, and so the first duplicate.
   const many = groupEqualOutputs(run).find(({ same, allowed }) => (same[allowed]?.output.number ?? end) < end)
   return [
     run.events.fault.filter(({ number }) => number < end).length,

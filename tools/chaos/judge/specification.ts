@@ -35,6 +35,10 @@ export const namedSinks = ({ output, results, processed }: RunSpecification): re
   ...(processed === undefined ? [] : [sinks.log]),
 ]
 
+/**
+ * A sink holds dead letters if the user says so, or if its name does and it is not the only sink that the user has
+ * named.
+ */
 export const isDeadLetter = (spec: RunSpecification, sink: string): boolean =>
   spec.deadLetter.includes(sink) ||
   (/(^|[._-])(dlq|dlt|dead(letters?)?)($|[._-])/i.test(sink) && namedSinks(spec).join() !== sink)
@@ -62,8 +66,9 @@ export function mainSinks(spec: RunSpecification): readonly string[] {
 }
 
 /**
- * Whether `any-output` lets one output do. It does not for a dual write. And inputs of several topics can share a key,
- * so the output of one could hide the loss of another.
+ * Whether `--expect any-output` is satisfied if an input reaches just one sink. It is not with `--results` or
+ * `--processed`, where the application may have to write to a store and to Kafka. Nor is it with several input topics:
+ * their inputs can share a key, so the output of one could hide the loss of another.
  */
 export const acceptsAnyOutput = ({ results, processed, input }: RunSpecification): boolean =>
   results === undefined && processed === undefined && input.length <= 1

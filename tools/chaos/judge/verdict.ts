@@ -108,6 +108,8 @@ function explainPossibleDeadLetter(
       id,
       message: `${message}. It is in ${homes[0]}. If that counts as handled, pass --dead-letter ${homes[0]}`,
     }
+  // Dead letters that name no input can explain the loss if there are enough of them, beyond those of the run without
+  // faults.
   const nameless = aside.filter(({ output, ids }) => ids.length === 0 && isCheckedSink(spec, output.sink))
   const added = run.failureCount - (spec.profile?.failureCount ?? 0)
   return nameless[0] && Math.min(nameless.length, added) >= lost.length

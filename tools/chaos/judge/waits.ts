@@ -77,6 +77,7 @@ function findLastProgress({ events, spec, history, inputs }: KafkaRunState): num
   if (!hasInputSource(spec))
     return latestTime([...events.faultsEnded, ...events.report.filter(({ what }) => what === "acknowledged")])
   const known = new Set(inputs.map(({ id }) => id))
+  // The offset after the last input of each partition. Commits beyond it are no progress, because they cover no input.
   const ends = new Map(inputs.map(({ place }) => [place?.partition, (place?.offset ?? 0) + 1]))
   const arrivals = history.map(({ output: { at, sink }, ids }) => ({
     at,

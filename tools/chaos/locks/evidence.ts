@@ -22,7 +22,8 @@ const shortenIds = (says: string): string => says.replace(/([\da-f]{4})[\da-f-]{
 function describeWork(events: LockEvents): readonly NumberedTimelineEntry[] {
   return [...groupBy(assignTerms(events), ({ term }) => term)].flatMap(([term, reports]) => {
     const [{ instance, token }] = reports
-    // One late report may have been under way.
+    // The first report after the loss of the node may have been under way already. So only the second shows that the
+    // instance still leads.
     const [, late] = reports.filter(({ at }) => isReleased(term, at))
     return [
       newEntry("record", reports[0], `${instance} leads${token === undefined ? "" : ` with token ${token}`}`, instance),
@@ -122,6 +123,8 @@ function describeRun(result: LockRun): RunDescription {
     ],
     firstFaultAt: events.fault[0]?.at ?? 0,
     endedAt: seconds,
+    // A run without a violation shows the end of its log if that has no errors. No line names a record, because a lock
+    // has none.
     isStuck: !violation,
     names: () => false,
   }

@@ -71,6 +71,7 @@ function diagnoseLeader(
   const expiry = filterOwn(events.sessionEnd, instance).findLast(({ at }) => at <= from)
   if (expiry && isReleased(term, from)) {
     if (hasAdoptedNode(term, events)) return "adopted-node"
+    // The instance was told of the expiry before the middle of the overlap, and still went on.
     if (requests.some(({ error, at }) => error === "SessionExpired" && at >= expiry.at && at < (from + to) / 2))
       return "ignored-expiry"
     const wasCutOff = events.fault.some(({ fault, lanes }) => fault.kind === "silence" && lanes.includes(instance))

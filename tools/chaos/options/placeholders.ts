@@ -48,6 +48,7 @@ export const proxyNames = (index: number): readonly [string, string, string] => 
 /** The placeholder that a name is, or misses by one typing error. */
 export function findSimilarPlaceholder(name: string): string | undefined {
   if (isExtraPort(normaliseName(name))) return normaliseName(name)
+  // A number in the name, as in `proxy2`, says which proxy is meant. `letters` finds names whose letters are swapped.
   const names = [...fixedNames, ...proxyNames(Number(/[1-9]\d*/.exec(name) ?? 1) - 1)]
   const letters = (word: string): string => [...normaliseName(word)].sort().join("")
   return (
@@ -99,7 +100,9 @@ export const usesRunResources = (text: string): boolean =>
 
 const interpreter = String.raw`\b(?:node(?:js)?|tsx|bun|deno|py(?:thon|py)?[\d.]*|ruby|perl|php)(?:\.exe)?`
 const codeFlag = "(?:-[a-zA-Z]?[cepr]|--eval|--print|eval)"
+/** Matches the start of a command whose next word is an inline program, such as `node -e`. */
 const beforeCode = new RegExp(`${interpreter} (?:.* )?${codeFlag}$`)
+/** Matches an inline program within one word, such as `--eval=…`, or a whole `node -e "…"` after `sh -c`. */
 const embeddedCode = new RegExp(String.raw`^--eval=.*|${interpreter} (?:-\S+ )*${codeFlag} (["']).*\1`, "s")
 
 /**
@@ -145,6 +148,8 @@ export function buildEnvironment(
   const bySpelling = new Map(Object.entries(addresses).map(([name, value]) => [normaliseName(name), value]))
   const defaults: Record<string, string> = { ...instanceVariables, ...addresses, ...runVariables }
   const all = { ...process.env }
+  // An inherited address is replaced, because it may point to a real cluster. An inherited variable such as `PORT`
+  // takes precedence over its default. In the second loop, an empty value in `env` removes a default variable.
   for (const name of Object.keys(all)) {
     const address = bySpelling.get(normaliseName(name))
     if (address) defaults[name] = address

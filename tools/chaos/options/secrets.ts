@@ -31,7 +31,10 @@ export function createApplicationMask(setup: TemplateOptions & { readonly set?: 
   ])
 }
 
-/** Copies a report or a failure, with its texts masked. */
+/**
+ * Copies a report or a failure, with its texts masked. The fields that quote the application get its `mask`. The others
+ * get `maskSecrets`, which is the mask for texts that Quorate has written.
+ */
 export const maskReport = <Report>(report: Report, mask: SecretMask): Report =>
   maskData(report, (text, field) => (quotingFields.has(field) ? mask(text) : maskSecrets(text)))
 

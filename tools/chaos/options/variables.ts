@@ -23,7 +23,7 @@ export const brokerVariables: Readonly<Record<string, string>> = {
   ...allSetTo("{broker}", ["KAFKA_BROKER", "KAFKA_BOOTSTRAP_SERVER", "KAFKA_BROKER_URL", "KAFKA_URL"]),
 }
 
-/** The same for ZooKeeper. */
+/** Where applications look for ZooKeeper. These replace inherited values too. */
 export const zooKeeperVariables = allSetTo("{zookeeper}", [
   "ZOOKEEPER_CONNECT",
   "ZOOKEEPER_HOSTS",

@@ -3,9 +3,11 @@ export interface ChaosPage {
   readonly kind: "chaos"
   readonly title: string
   readonly verdict: string
+  /** Whether the verdict is `violated`. */
   readonly isBroken: boolean
   readonly says: string
   readonly notes: readonly string[]
+  /** The command of the check. */
   readonly source: string
   /** One for each failure, or the run that left the check undecided. */
   readonly runs: readonly ChaosPageRun[]

@@ -77,6 +77,8 @@ function describeInput(
       one.message ? newEntry("record", one, `${id}: ${one.message}`, instanceAt(events, one)) : [],
     )
   const { partition, offset, broker } = input.place
+  // The events whose range of offsets has the input. `more` extends the range. A commit can move backwards, so either
+  // end may be the lower one.
   const covering = (some: readonly KafkaRunEvent<"fetch">[], more = 0): readonly KafkaRunEvent<"fetch">[] =>
     some.filter(
       (one) =>

@@ -31,7 +31,7 @@ function createRecordMatcher({ runState, violation, undecided }: FinishedKafkaRu
     .filter(([, inputs]) => inputs.some((one) => one.id === id))
     .map(([text]) => text)
   const place = runState.inputs.find((input) => input.id === id)?.place
-  // Spring logs a record as orders-0@1.
+  // Spring logs a record as orders-0@1. Very short names are left out, because they would match by chance.
   const names = [id ?? [], own, place ? `${place.partition}@${place.offset}` : []]
     .flat()
     .filter((name) => name.length > (isNumeric(name) ? 3 : 1))

@@ -8,6 +8,7 @@ import type { InputPacer } from "./pace.ts"
 
 /* Writes the inputs to the cluster, and records each in the journal. */
 
+/** `relativeMs` is the record's timestamp, counted from `startMs`, at which the input began. */
 async function write(
   { cluster, journal }: KafkaRunContext,
   { id, topic, relativeMs, ...record }: PlacedRecord,
@@ -16,7 +17,8 @@ async function write(
   const key = decodeContent(record.key)
   const headers = Object.entries(record.headers ?? {}).map(([name, data]) => [name, decodeContent(data)] as const)
   const content = { key, value: decodeContent(record.value), headers }
-  // A mere number would not tell the user which record is meant.
+  // An input without a unique key has an id such as `record 7`, which does not tell the user which record is meant. So
+  // it gets a `message` with its content. `names` has the fields by which an output could refer to it.
   const input = {
     id,
     topic,

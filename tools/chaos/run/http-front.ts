@@ -88,6 +88,8 @@ export async function openHttpFront(context: KafkaRunContext, pace: InputPacer):
     const text = `${request.method} ${request.url} ${decodeContent(body)}`
     const index = failed.get(text) ?? count++
     if (index >= inputsMax) throw new QuorateError("USAGE", `--load: expected at most ${inputsMax} requests`)
+    // A retry does not wait for another turn. The second argument is the total number of inputs, which the first run
+    // cannot know.
     if (!failed.delete(text)) await pace.waitForTurn(index, setup.profile?.inputCount ?? 0)
     const input = { id: `request ${index + 1}`, key: null, names: findIdsInRequest(request, body) }
     journal.add("input", { ...input, outcome: "offered" })

@@ -70,11 +70,12 @@ export function generateInput(
   const turn = Math.floor(position / burstSize)
   const topic = input[turn % input.length] ?? ""
   const index = burstSize * Math.floor(turn / input.length) + (position % burstSize)
+  // Such as `order-4` for the fourth input of the topic `orders`.
   const idIn = (name = ""): string => `${name.replaceAll(".", "-").replace(/(?<=[^s])s$/, "")}-${idsAfter + index + 1}`
   const id = idIn(topic)
   const pair = Math.floor(index / 2)
   const repeatsKeys = properties.includes("order")
-  // The lane chooses the partition. Two consecutive inputs share one.
+  // In this file, a `lane` is a number from which the partition follows. Two consecutive inputs share one.
   const lane = repeatsKeys ? pair % orderKeyCount : pair
   const key = repeatsKeys ? `key-${lane}` : idIn(input[0])
   return {
@@ -100,7 +101,9 @@ function placeRecords(
     const key = decodeContent(record.key)
     const topic = record.topic ?? input[0] ?? ""
     const id = record.id ?? (key && !isBinary(key) && byKey.get(key)?.length === 1 ? key : `record ${index + 1}`)
-    // A join may repartition one side, and then expects the other where Kafka's producer would put it.
+    // With several input topics, a key goes where Kafka's producer would put it, because a join may repartition one
+    // side, and then expects the other side there. Otherwise two consecutive records share a lane, and a repeated key
+    // stays in its first one.
     const lane =
       input.length > 1 && record.key !== null
         ? partitionOfKey(Buffer.from(record.key), partitionCount(topic))

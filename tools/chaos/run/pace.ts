@@ -65,6 +65,8 @@ export class InputPacer {
       this.#context,
       () => haveFaultsEnded() || journal.isOver || journal.runState.missing.length < recordsMin * setup.input.length,
     )
+    // The last round begins once the faults have ended and the run has enough inputs: `recordsMin` for each topic, to
+    // show that the application works, and in a control as many as the failed run had (`inputsMin`).
     if (
       haveFaultsEnded() &&
       index % round === 0 &&

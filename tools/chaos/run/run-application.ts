@@ -163,6 +163,8 @@ async function waitForEnd(
 ): Promise<RunEndReason> {
   const { input, output } = journal.events
   for (let judgeAt = 0; !setup.shouldStop?.(); await clock.sleep(1000 * tickSeconds)) {
+    // Each tick injects a fault whose trigger is overdue, and skips the timeouts that wait for a dead or paused
+    // instance. It records the other timeouts, and the new commits and outputs.
     triggers.tick(tickSeconds)
     members.skipForAbsent()
     members.recordWaits()
@@ -208,9 +210,12 @@ async function finish(context: KafkaRunContext, parts: RunComponents, ending: Ru
     journal.add("harnessError", {
       message: "a partition had no leader at the end of a run. Give its topic more replicas with --topic",
     })
+  // `cluster.finish` aborts open transactions, so that the last read is final. Real brokers are not asked after a
+  // harness error.
   if (ending !== "unobservable" || cluster.model) await cluster.finish()
   traffic.readCommits()
   topics.finish()
+  // The marker triggers nothing. It tells the search that the fault `compact` applies to this application.
   if (compactedTopics(context).length > 0) journal.use("trigger", compactionMarker)
 }
 

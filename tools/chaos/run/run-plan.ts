@@ -81,6 +81,8 @@ async function executePlan(
   await runApplication(context, plan, (runState, now) => {
     onStep(describeBrokerWait(context) ?? describeProgress(runState, now))
     if (stalled || !onStall) return
+    // After a timeout without progress, `asStalled` gives a copy of the run that has ended. Its verdict is the early
+    // alarm.
     stalled = asStalled(runState, now)
     if (stalled) onStall(evaluate(stalled))
   })
@@ -95,6 +97,7 @@ export async function runKafkaPlan(
   given: KafkaRunSetup,
   request: PlanRunRequest<FinishedKafkaRun>,
 ): Promise<FinishedKafkaRun> {
+  // `idsAfter` is set if the application remembers the ids of earlier runs. Each run then gets its own range of ids.
   const setup = { ...given, idsAfter: given.idsAfter && given.idsAfter + 1000 * request.index }
   // The run's time begins when its brokers are ready. If their start is interrupted, the run stops at once, on the
   // model.

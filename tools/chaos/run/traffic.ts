@@ -67,6 +67,7 @@ export class TrafficObserver {
       for (const [partition, offsets] of groupBy(all, (one) => one.partition)) {
         const slowest = offsets.reduce((one, other) => (other.to < one.to ? other : one))
         const from = this.#committed.get(partition)
+        // A partition has no slowest offset until each group of its topic has committed one.
         if (offsets.length < groups.size || from === slowest.to || partition.replace(/-\d+$/, "") !== topic) continue
         this.#committed.set(partition, slowest.to)
         journal.add("commit", { ...slowest, from: from ?? 0 })

@@ -203,6 +203,7 @@ export class KafkaTriggers {
       topics: this.#topics,
       members: this.#members,
       instance: hitsRecord ? sender : running,
+      // Without a request, the fault's `count` serves to pick a broker.
       broker: request?.broker ?? 1 + (fault.count % this.#context.cluster.brokers.length),
       takeTime: (seconds) => this.#takeTime(seconds),
     })

@@ -122,6 +122,8 @@ async function runFurther(
   runner: PlanRunner<KafkaRunSetup, FinishedKafkaRun>,
 ): Promise<readonly FinishedKafkaRun[]> {
   const isBaseline = setup.expect === "baseline"
+  // For a baseline, each run gets its inputs in another order (`interleaving`), so that fields which depend on the
+  // order are left out.
   const jobs = (setup.parallel === 1 && !isBaseline ? [1] : [1, 2]).map((number) => ({
     plan: [],
     changes: { interleaving: isBaseline ? number : 0 },
@@ -198,6 +200,7 @@ async function isolateRuns(
 
 /**
  * Runs the application without faults, to learn what it does, how quick it is, and whether runs can go side by side.
+ * With `isOneRun`, only one plan follows, so parallel runs are not tried.
  */
 export async function calibrate(
   given: KafkaRunSetup,

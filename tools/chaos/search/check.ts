@@ -63,8 +63,9 @@ async function judgeByEvidence(
   given: ChaosSetup,
   runner: PlanRunner<KafkaRunSetup, FinishedKafkaRun>,
 ): Promise<FinishedKafkaRun> {
-  // The run has not waited for its commits.
+  // The run has not waited for its commits, so it cannot be judged by `commits-catch-up`.
   const skipProperties = [...(given.skipProperties ?? []), "commits-catch-up" as const]
+  // `true` says that no search follows, so calibration does not try parallel runs.
   const { properties, inferred } = (await calibrate({ ...given, skipProperties }, runner, true)).setup
   const runState = computeRunState(result.runState.events, { ...result.runState.spec, properties, inferred })
   return { ...result, runState, ...decideVerdict(runState) }
@@ -94,6 +95,7 @@ export async function runSinglePlan(options: ChaosSetup): Promise<PlanReport> {
     }
     const result = failed ?? (await runner.runPlan({ ...setup, realServers }, { plan: given.plan ?? [] }))
     if (result.fired.length === 0) checkTestable(result)
+    // A pass without calibration is not final if calibration might enable a property that this run violates.
     const isOpen = runs.length === 0 && result.fired.length > 0 && hasPassed(result) && needsEvidence(result)
     return reportOnRun(isOpen ? await judgeByEvidence(result, given, runner) : result)
   })

@@ -115,6 +115,7 @@ export function coveringPlans(
   const others = kinds
     .filter((kind) => !groups.flat().includes(kind))
     .map((kind) => [...createPlan([kind]), ...(followUps[kind] ?? [])])
+  // `first` has the faults of the first proxy. `further` repeats them for each other proxy.
   const [first = [], second = [], ...rest] = groups.map(createPlan)
   const further = usage.triggers
     .filter(isDependency)

@@ -13,7 +13,10 @@ import type { FaultKind } from "../types.ts"
 /* Chooses the release and the settings of the real brokers for `--real`. */
 
 const newestRelease = "4.4.0"
-/** Broker settings begin with `group.` too, but have more parts. */
+/**
+ * Matches the rule choices of the model, which `--set` takes too. Some broker settings also begin with `group.`, but
+ * they have more than two parts.
+ */
 const modelRule = /^(compaction|kafka|kraft|transactions)\.|^group\.\w+$/
 const modelOnlyFaults: readonly FaultKind[] = ["isolate-broker", "unclean-election"]
 
@@ -65,6 +68,7 @@ const cleaning: ServerProperties = {
 
 function chooseRelease({ release, kafka }: ChaosSetup): KafkaRelease {
   const version = (release ?? kafka ?? newestRelease).replace(/^kafka-/, "")
+  // A version such as `3.9` names a release line, for which `findRunnableRelease` picks a release.
   const ofLine = /^\d+\.\d+$/.test(version) ? findRunnableRelease(`${version}.0`, "kraft") : undefined
   const chosen = ofLine ?? `kafka-${version}`
   checkRelease(chosen, "kraft")

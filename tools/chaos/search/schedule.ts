@@ -34,6 +34,7 @@ export function createKafkaSchedule(
   const kinds = setup.kinds.filter((kind) => explainInapplicable(kind, usage) === undefined)
   const essential = coveringPlans(kinds, usage, seed).toSpliced(plansBeforeLong, 0, ...longPlans(kinds, usage, setup))
   const fixed = [...essential, ...recoveryPlans(kinds, usage)]
+  // `plansMin` plans run even after the time is up. `replays` is how often a plan that the user has given runs.
   return new PlanSchedule<KafkaRunSetup, FinishedKafkaRun>(setup, {
     kinds,
     fixed,

@@ -91,8 +91,10 @@ export class KafkaSearch extends FaultSearch<KafkaRunSetup, FinishedKafkaRun> {
           ...(mustRepeat && { timeout: shrinkTimeout(timeout), lossTimeout }),
         },
         rerun: { waits: "briefly", skipsProbe: mustRepeat },
+        // The control gets at least as many inputs as the run that has failed.
         control: { inputsMin: found.runState.inputs.length },
       },
+      // With no fault types to choose from, the faults of a stall are only shortened, and never replaced by a kill.
       simplify: (plan) => simplerPlans(plan, this.#usage, mustRepeat ? [] : kinds, real),
       hasSameCause: (result) => hasSameCause(found, result),
       buildFailure: (result) => buildKafkaFailure(result, result.violation),
@@ -112,6 +114,10 @@ export class KafkaSearch extends FaultSearch<KafkaRunSetup, FinishedKafkaRun> {
     }
   }
 
+  /**
+   * Whether a violation stands although its run may have had the shortened waits of shrinking. One that depends on a
+   * wait does if the run has waited for late outputs as long as usual.
+   */
   protected override isConclusive(seen: FailedChaosRun<FinishedKafkaRun>): boolean {
     const { events, spec } = seen.runState
     const hasFullWait = computeWaits(spec).drained >= computeWaits(this.calibration.setup).drained
@@ -149,6 +155,7 @@ export class KafkaSearch extends FaultSearch<KafkaRunSetup, FinishedKafkaRun> {
     return explainInapplicable(kind, this.#usage)
   }
 
+  /** Only a property that the user has named makes the check undecided if no run could check it. */
   protected isRequired(property: ApplicationProperty): boolean {
     return applicationProperties[property].enabled !== "always" && !inferenceOf(this.calibration.setup, property)
   }

@@ -81,7 +81,8 @@ export const dataOptions = z
     lossTimeout: seconds,
     deliveryTimeout: seconds,
     ready: name,
-    // In a replay, `expire-transaction` still keeps transactions from expiring early.
+    // A replay takes its faults from the plan, but it still needs this option. If the option has `expire-transaction`,
+    // the transactions of a dead or paused instance run their full timeout.
     skipFaults: z.array(z.enum(faultNames)),
     startTimeout: seconds,
   })

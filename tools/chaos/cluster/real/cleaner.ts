@@ -44,6 +44,7 @@ export class CleanerControl {
   /** Returns the records that the cleaner has removed. Nobody may write meanwhile. */
   async compact(topic: string): Promise<readonly StoredRecord[]> {
     const before = await this.#read(topic)
+    // One record for each key that occurs more than once. The cleaner has work only in the partitions of these.
     const repeated = [...groupBy(before, ({ partition, key }) => `${partition} ${key}`).values()].flatMap(
       (same) => same[1] ?? [],
     )

@@ -62,6 +62,7 @@ export async function adaptRealCluster(
     burst.isWriting = true
     const offset = await producer.send(topic, record, () => faults.areWritesHeld()).catch(faults.report)
     burst.isWriting = false
+    // Within a burst, the next call of `produce` comes before this callback. If none has come, the burst is over.
     setImmediate(() => {
       if (burst?.isWriting) return
       burst?.release()

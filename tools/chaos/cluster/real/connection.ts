@@ -157,6 +157,7 @@ export class ProxiedConnection {
       return undefined
     }
     const { api, version } = exchange.request
+    // The empty callback makes `readResponse` ignore bytes after the last known field, as Kafka's clients do.
     const response = unlessUnknown(() =>
       readResponse(api as Api, version, message.subarray(correlationIdBytes), () => {}),
     )

@@ -2,6 +2,7 @@ import type { KafkaResponses } from "../../../wire/kafka/messages.ts"
 import type { ClusterPartition } from "../interface.ts"
 import type { DirectClient } from "./client.ts"
 
+/** In DescribeConfigs, the source `DYNAMIC_TOPIC_CONFIG`, which marks a topic's own value. */
 const topicConfigSource = 1
 
 export type RealPartition = Omit<ClusterPartition, "logStartOffset"> & { readonly topicId: string }

@@ -23,7 +23,9 @@ export class InputProducer {
     this.#metadata = metadata
   }
 
-  /** Returns the record's offset. While `isHeld`, a fault has changed the settings of a topic. */
+  /**
+   * Returns the record's offset. It waits while `isHeld`, which means that a fault has changed the settings of a topic.
+   */
   send(topic: string, record: NewRecord, isHeld: () => boolean): Promise<number> {
     const { partition: index = 0, key = null, value, headers = {}, timestamp = Date.now() } = record
     const partition = `${topic}-${index}`

@@ -5,7 +5,10 @@ import type { RealMetadata } from "./metadata.ts"
 
 const setting = "max.message.bytes"
 
-/** A broker checks the size of a batch before its checksum. So this one tells which limit applies, and is never stored. */
+/**
+ * A batch whose last byte is changed, so that its checksum is wrong. A broker checks the size of a batch before its
+ * checksum. So the error tells which limit applies, and the batch is never stored.
+ */
 function createProbe(): Buffer {
   const batch = writeBatch(["probe"])
   return batch.fill(1, batch.length - 1)

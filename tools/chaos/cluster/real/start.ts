@@ -13,7 +13,10 @@ import { DirectClient } from "./client.ts"
 import { LogMirror } from "./logs.ts"
 import { RealMetadata } from "./metadata.ts"
 
-/** A coordinator also waits only this long for its own write to be replicated, and then reports that it is not available. */
+/**
+ * The transaction timeout in the request with which `waitForCoordinators` tries the transaction coordinator. The
+ * coordinator also uses it for its own write: if that is not replicated in time, it reports that it is not available.
+ */
 const transactionTimeoutMs = 1000
 
 /** Real brokers that serve the topics of a run. */

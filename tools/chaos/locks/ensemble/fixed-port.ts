@@ -23,7 +23,8 @@ export async function addFixedPorts(
   function forward(client: Socket, index: number): void {
     const inode = findClientInode(client)
     const own = inode === undefined ? undefined : addresses.get(findSocketOwner(inode))
-    // An instance that has just died must not be mistaken for another program.
+    // A client that belongs to no instance is another program, and goes to the ensemble's own listener. But if a second
+    // look shows that its socket is gone, it may be an instance that has just died, so the connection is dropped.
     if (own === undefined && findClientInode(client) === undefined) {
       client.destroy()
       return

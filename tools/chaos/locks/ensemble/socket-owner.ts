@@ -23,6 +23,7 @@ const parsePort = (address = ""): number => Number.parseInt(address.slice(-4), 1
 export function findClientInode({ localPort, remotePort }: Socket): string | undefined {
   for (const row of `${readProcFile("net/tcp")}${readProcFile("net/tcp6")}`.split("\n")) {
     const columns = row.trim().split(/\s+/)
+    // Columns 1 and 2 have the local and the remote address, each with its port in hexadecimal. Column 9 has the inode.
     const inode = columns[9]
     if (parsePort(columns[1]) === remotePort && parsePort(columns[2]) === localPort && inode !== "0") return inode
   }
@@ -31,6 +32,7 @@ export function findClientInode({ localPort, remotePort }: Socket): string | und
 
 function readParent(pid: string): string | undefined {
   const stat = readProcFile(`${pid}/stat`)
+  // The state and the parent's id follow the program's name, which is in parentheses and may have spaces.
   return stat.slice(stat.lastIndexOf(")") + 2).split(" ")[1]
 }
 

@@ -38,6 +38,7 @@ function hasTriedAll(events: LockEvents, instance: string, leaderPaths: readonly
 
 /** Whether an instance has led, or has tried all that made another one the leader. */
 export function hasCompeted(events: LockEvents, instance: string): boolean {
+  // A map keeps the last value of a key. So in reverse order, it keeps each instance's first report.
   const firstReports = new Map(events.report.toReversed().map((one) => [one.instance, one.number]))
   return [...firstReports].some(
     ([leader, number]) =>

@@ -34,6 +34,8 @@ export function findOverlaps(work: readonly LeaderWork[], limits: LockTimeLimits
   for (const report of work) {
     const { instance, term, at } = report
     const previous = latest.get(instance)
+    // The instances that have reported since this one's previous report. They overlap with it only if it is still in
+    // the same term.
     const others = previous?.term === term ? [...latest.values()].filter(({ number }) => number > previous.number) : []
     for (const other of others) {
       const pair = `${instance} ${other.instance}`
@@ -62,7 +64,11 @@ export const countCheckableReports = (work: readonly LeaderWork[]): number =>
     .filter(([, ...later]) => isReal({ count: later.length, from: later[0]?.at ?? 0, to: later.at(-1)?.at ?? 0 }))
     .flat().length
 
-/** Whether an instance may not know yet that it has lost its role. A pause or a silent network delays that news. */
+/**
+ * Whether an instance may not know yet that it has lost its role. A pause or a silent network delays that news. So an
+ * instance that has lost its node may be unaware in any run with an earlier fault. One that has lost a session may be
+ * unaware for `overlap` seconds after that loss, or after the end of a fault.
+ */
 export function mayBeUnaware(
   term: LeadershipTerm,
   at: number,

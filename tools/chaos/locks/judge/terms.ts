@@ -42,6 +42,7 @@ export function assignTerms(events: LockEvents): readonly LeaderWork[] {
     .flatMap((event) => {
       const { instance, at } = event
       const term = cached(terms, instance, (): LeadershipTerm => ({ instance }))
+      // An event without `isOwned` is a report. The others create or delete a node.
       if (!("isOwned" in event)) {
         term.electedAt ??= event.electedAt
         return { ...event, term }
@@ -102,7 +103,8 @@ export function learnLimits(
   const { gap, turn, blocked, isBlocked } = measurePace(events)
   const ownSession = longest(events.session.map(({ timeout }) => timeout))
   const session = Math.min(ownSession, sessionMax ?? ownSession)
-  // A wait that goes on counts as one session timeout, or a crash loop would raise the timeout for ever.
+  // A wait that goes on counts as one session timeout, or a crash loop would raise the timeout for ever. One that has
+  // ended is scaled from this run's session timeout to `session`, and counts as at least one.
   const handover = blocked > 0 || isBlocked ? session * Math.max(1, blocked / ownSession) : 0
   // The first run shows its abandoned locks itself. In later runs, a fault can make an instance abandon one.
   const afterCrash = sessionMax === undefined ? 0 : defaultTimeout.sessions * session

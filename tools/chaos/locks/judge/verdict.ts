@@ -13,7 +13,10 @@ export interface LockVerdict extends LockFinding {
   readonly checks: Readonly<Record<LockProperty, number>>
   /** The longest overlap, in seconds. */
   readonly overlap: number
-  /** Whether an overlap is going on, or is to be expected because the last report came from a former leader. */
+  /**
+   * Whether an overlap is going on, or is to be expected. It is expected if the last report came from a former leader,
+   * which lost its node less than the timeout ago.
+   */
   readonly isOpen: boolean
   /** Whether the violation is an overlap that goes on, and will count even once if it lasts. */
   readonly isGrowing: boolean

@@ -49,6 +49,8 @@ export class ProxiedConnection {
 
   /** Returns the complete messages. */
   async intercept(bytes: Buffer, sender: RelaySide): Promise<Buffer> {
+    // A command such as `srvr` begins with a letter, and passes unseen. Any other connection begins with the length of
+    // a message.
     this.#isFourLetterWord ??= /[a-z]/.test(bytes.toString("latin1", 0, 1))
     if (this.#isFourLetterWord) return bytes
     const frames = this.#frames[sender]

@@ -59,6 +59,7 @@ export async function startRealEnsemble(chosen: RealServers, context: ChaosRunCo
     },
     watch: (watcher) => subscribe(requestWatchers, watcher),
     watchContainers: (watcher) => subscribe(containerWatchers, watcher),
+    // A real leader checks for empty containers on its own, by default every `containerCheckMs`. So this only waits.
     checkContainers: () => clock.sleep(2 * containerCheckMs),
     roles: () => health.roles,
     untilServing: () => health.untilServing(),

@@ -74,6 +74,7 @@ export async function launchServers(
     servers.push({ id, clientPort, peerPort, electionPort, settings })
   }
   const links = new ClosableLinks()
+  // For each server, the ensemble with the relay ports that this server must dial.
   const views = await startEnsembleRelays(servers, processes, links)
   const faulty = new Set<number>()
   function start(id: number): void {

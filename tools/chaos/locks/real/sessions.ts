@@ -73,6 +73,7 @@ export class RealSessions {
         if (this.#owners.delete(change.path)) this.#deleters.set(change.path, session)
         return
       default:
+        // The only other kind of change is `deleteContainer`.
         this.#onContainerRemoval(change.path)
     }
   }

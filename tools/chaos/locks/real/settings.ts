@@ -32,6 +32,7 @@ export function chooseRealSettings(setup: LockSetup): RealServers["settings"] {
       `real servers take only ${formatList(settableNames)}. Rename or leave out ${formatList(unknown)}`,
     )
   return {
+    // These two are ZooKeeper's defaults.
     minSessionTimeout: 2 * settings.tickTime,
     maxSessionTimeout: 20 * settings.tickTime,
     ...settings,

@@ -95,6 +95,7 @@ export class LockContenders extends Supervisor<SupervisedInstance> {
     const hasGivenUp = (): boolean =>
       (attempts().length > attemptsMax && journal.events.fault.length === 0) ||
       (this.pendingStarts === 0 && attempts().every(({ status }) => status === "ended"))
+    // It starts without a delay.
     await this.start(0, slot)
     await waitUntil(this.#context, () => isUp() || hasGivenUp(), setup.startTimeout)
     if (isUp() || setup.shouldStop?.() || (hasGivenUp() && journal.events.fault.length > 0)) return

@@ -25,6 +25,10 @@ interface LockFaultContext extends LockRunContext {
 }
 
 interface ZooKeeperFault extends FaultDefinition<LockFaultContext> {
+  /**
+   * What it hits: the request or the response that triggers it, its target instances, or the servers and the set of
+   * instances as a whole.
+   */
   readonly hits: "message" | "instance" | "system"
   /** Why it cannot be injected with these options. */
   explainInapplicable?(setup: LockSetup): string | undefined
@@ -34,8 +38,8 @@ type Effect = ZooKeeperFault["prepare"]
 type Action = (context: LockFaultContext) => unknown
 
 /**
- * Fault durations in session timeouts. Clients give up a silent connection after two thirds of one, and above 1 a
- * session expires.
+ * Fault durations in session timeouts, which the functions below call a `span`. Clients give up a silent connection
+ * after two thirds of a session timeout, and above 1 a session expires.
  */
 const durations = { delay: 0.25, short: 0.6, silence: 1.3, pause: 1.5, long: 2.2 }
 
@@ -238,7 +242,8 @@ const onServers =
         ? [leaderOf(context)]
         : Array.from({ length: Math.floor(setup.zookeeper / 2) + 1 }, (_, index) => index + 1)
     const seconds = secondsOf(context, span)
-    // A real restart alone can take longer than a session timeout.
+    // A real restart alone can take longer than a session timeout. So for a short loss of the quorum, real servers keep
+    // running, and their links are broken instead. The model has no `breakLinks`.
     const breakLinks = ids.length > 1 && span < 1 ? ensemble.breakLinks : undefined
     const realMessage = breakLinks
       ? "all connections between the servers break, and stay cut for"

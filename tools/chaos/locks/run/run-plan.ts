@@ -46,6 +46,7 @@ async function executePlan(
     const fired = events.fault.map(({ fault }) => fault)
     const seconds = journal.now
     const verdict = decideLockVerdict(events, limits, seconds)
+    // On real servers, any lag since an overlap began marks the run as overloaded.
     const overlap = setup.realServers && verdict.violation?.overlap
     const hasLagged = overlap !== undefined && secondsSince(events.lag, overlap.from) > 0
     return {

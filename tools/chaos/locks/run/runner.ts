@@ -37,7 +37,8 @@ export class LockRunner {
   readonly #injector: FaultInjector<LockFault>
   readonly #hasFaults: boolean
   /**
-   * The instances that have reported since their newest node. A release and a failed attempt may send the same request.
+   * The instances that have reported since they created their newest node. A trigger can ask for this (`hasLed`),
+   * because an instance may send the same request to release the lock and to give up a failed attempt.
    */
   readonly #haveLed = new Set<string>()
   /** Since when a report may trigger the next fault. */
@@ -106,6 +107,8 @@ export class LockRunner {
       if (!hasFired()) await this.#observe(hasFired)
       if (next === undefined) return
       if (!next.at && !hasFired()) this.#armedAt = journal.now
+      // A fault waits for its request only for a limited time. For one that waits for a report, `seconds` is undefined,
+      // which means no limit.
       const seconds = next.at && limits().session + 2 * secondsPerHolder(limits())
       if (!(await waitUntil(this.#context, hasFired, seconds))) injector.skip("its request did not come")
     }

@@ -21,7 +21,10 @@ const handover: LockFault = { kind: "remove-instance" }
 const instanceFaults = ["silence", "expire-session", "kill", "pause", "disconnect", "short-silence", "stop"] as const
 const serverFaults = ["quorum-loss", "short-quorum-loss", "crash-server", "isolate-server"] as const
 
-/** Each fault that needs no request, on the ensemble and on the leader. */
+/**
+ * Each fault that needs no request, on the ensemble and on the leader. `quorum-loss` comes first, so that it is among
+ * the few of these plans that `schedule.ts` runs early.
+ */
 export const leaderPlans: readonly LockPlan[] = [
   ...serverFaults.slice(0, 1),
   ...instanceFaults,
@@ -52,7 +55,7 @@ const faultPairs: readonly LockPlan[] = [
   ],
   [{ kind: "kill" }, { kind: "short-quorum-loss", withPrevious: true }],
   [{ kind: "silence" }, { kind: "crash-server", withPrevious: true }],
-  // It interrupts the recovery.
+  // The second fault interrupts the recovery from the first.
   [
     { kind: "disconnect", on: 1 },
     { kind: "expire-session", at: atReconnect(1) },
@@ -61,7 +64,7 @@ const faultPairs: readonly LockPlan[] = [
     { kind: "disconnect", on: 2 },
     { kind: "silence", at: atReconnect(2) },
   ],
-  // It finds the state that the recovery has left.
+  // The second fault meets the state that the recovery from the first has left.
   [{ kind: "disconnect" }, { kind: "silence" }],
   [{ kind: "expire-session" }, { kind: "expire-session" }],
   [
@@ -100,6 +103,8 @@ export function findRecipeSteps(
   isWanted: (one: LockEvent<"request">) => boolean = () => true,
 ): readonly LockTrigger[] {
   const later = request.filter(({ number }) => number > (fault.at(-1)?.number ?? -1))
+  // Slot 1 starts first and so leads, and slot 2 waits. Requests are alike if they agree in the previous API, the API,
+  // the path without its ids, the error and `hasLed`. The first of each group becomes a step.
   return [2, 1].flatMap((from) => {
     const own = later.filter(({ slot }) => slot === from)
     const alike = groupBy(own.entries(), ([index, { api, path, error, hasLed }]) =>

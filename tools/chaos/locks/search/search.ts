@@ -43,7 +43,7 @@ export class LockSearch extends FaultSearch<LockSetup, LockRun> {
     const hasLagged = result.events.lag.length > 0
     if (hasLagged) this.#laggingRuns += 1
     const errors = hasLagged ? this.#lateErrors : this.#shutdownErrors
-    // On Windows, each kill gives exit code 1.
+    // On Windows, where `hasGroups` is false, each kill gives exit code 1. So exits show no crash there.
     for (const { instance, isRequested, error } of hasGroups ? result.events.exit : [])
       if (isRequested && error && !signalExit.test(error))
         errors.set(error, errors.get(error) ?? findLastErrorLine(result, instance))
@@ -57,6 +57,7 @@ export class LockSearch extends FaultSearch<LockSetup, LockRun> {
     const { limits } = this.calibration.setup
     return {
       found,
+      // The time budget for shrinking.
       seconds: 60,
       changes: limits ? { shrink: { limits: shortenLimits(limits) } } : {},
       buildFailure: (result) => buildLockFailure(result, this.calibration.setup),
@@ -87,6 +88,7 @@ export class LockSearch extends FaultSearch<LockSetup, LockRun> {
     return explainInapplicable(kind, this.calibration.setup)
   }
 
+  /** If the user has set `--overlap`, a check in which no run could check `one-leader` is undecided. */
   protected isRequired(property: LockProperty): boolean {
     return property === "one-leader" && this.calibration.setup.overlap !== undefined
   }

@@ -27,7 +27,8 @@ const comment = /^\s*(#|\/\/|% |```)/
 /** Reads lines of text or JSON, a JSON array, or a dump of `kcat -J`. Values keep their bytes. */
 export function readRecords(file: string, note: NoteCallback): InputRecords {
   const bytes = readBytes(file, fileBytesMax)
-  // kcat copies binary data into its JSON strings without encoding it.
+  // kcat copies binary data into its JSON strings without encoding it. So a dump that is not valid UTF-8 is read as
+  // Latin-1, which has one character for each byte. `\xef\xbb\xbf` is a byte order mark.
   const raw = isUtf8(bytes) ? "" : Buffer.from(bytes).toString("latin1")
   return /^\{"topic":"[^"]*","partition":/m.test(raw)
     ? parseRecords(splitEntries(raw.replace(/^\xef\xbb\xbf/, ""), file), file, note, "latin1")
@@ -71,6 +72,7 @@ function* splitEntries(all: string, file: string): Iterable<RecordFileEntry> {
     const newline = all.indexOf("\n", from)
     return newline < 0 ? all.length : newline
   }
+  // The first character of the previous entry. A JSON array must be the only entry of its file.
   let previous: string | undefined
   let at = 0
   let line = 1

@@ -96,6 +96,7 @@ function parseHeaders(json: string, { refuse }: RecordSource): readonly (readonl
       (value.startsWith("[") ? splitItems(value) : [value]).map((one) => [name, one] as const),
     )
   const items = json.startsWith("[") ? splitItems(json) : wrong()
+  // In kcat's flat list, names and values alternate, and each item is a string or `null`.
   if (items.length % 2 === 0 && items.every((item) => /^["n]/.test(item))) return splitMembers(json)
   return items.map((item) => {
     const { key = wrong(), value = wrong() } = Object.fromEntries(splitMembers(item))
@@ -112,6 +113,7 @@ function parseData(json: string, { encoding }: RecordSource): RecordData {
 function parseBase64(json: string, { refuse }: RecordSource): RecordData {
   if (json === "null") return null
   const text = unquote(json).replaceAll("\n", "")
+  // No base64 text ends with a group of one character, because that holds less than a byte.
   return base64.test(text) && text.length % 4 !== 1
     ? Buffer.from(text, "base64")
     : refuse(`expected base64, found ${truncateLine(json, 60)}`)

@@ -40,6 +40,7 @@ export async function ensureJars(
   if (product === undefined || version === undefined)
     throw new QuorateError("USAGE", `${release} is not a release. Name one such as kafka-4.4.0.`)
   checkMachine()
+  // The folder with the `pom.xml` that lists the jars, and for Kafka with the logging configuration.
   const recipe = join(packageRoot, "spec/releases", product)
   const folder = join(cacheFolder(), release)
   if (!isIntact(folder)) {
@@ -102,6 +103,7 @@ async function download(release: ServerRelease, version: string, recipe: string,
   try {
     copyFileSync(join(recipe, "pom.xml"), pom)
     await maven("dependency:copy-dependencies", "-DincludeScope=runtime")
+    // Kafka's message schemas are unpacked too, because a test compares the project's own client with them.
     const messages = ["-DincludeArtifactIds=kafka-clients", "-Dmdep.unpack.includes=common/message/*.json"]
     if (release.startsWith("kafka")) await maven("dependency:unpack-dependencies", ...messages)
     writeFileSync(join(unfinished, manifestName), listJars(unfinished))

@@ -149,6 +149,7 @@ export class RealKafkaCluster {
    * same broker, but it has forgotten what it had not sent yet.
    */
   async replaceController(): Promise<void> {
+    // The first argument is the session timeout in milliseconds. In a call, `f` names the operation.
     const session = new ZooKeeperWireSession(5000, { onWatch: () => {}, onDisconnect: () => {} })
     const term = async () => (await session.call({ f: "get", path: "/controller_epoch" })).value
     await session.connect(this.#zookeeper.clientPort)

@@ -12,7 +12,10 @@ const host = "127.0.0.1"
 const peerListener = "PEERS"
 const defaultProtocols =
   "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT,SASL_SSL:SASL_SSL"
-/** From 3.9 on, a quorum's leader tells the others its advertised address. Before, it may not have one. */
+/**
+ * From 3.9 on, a quorum's leader tells the others its advertised address. In earlier releases, a controller must not
+ * advertise one.
+ */
 const firstLineWithAdvertisedControllers = 309
 /** In a request, the client id follows the size, API key, version, correlation id and its own length. */
 const clientIdOffset = 14
@@ -79,7 +82,8 @@ async function relayZooKeeper(
 
 /**
  * All servers dial the same advertised address, so only the client id tells who calls. Its first number is the caller's
- * id: `2`, `raft-client-2`, `broker-2-fetcher-0`.
+ * id: `2`, `raft-client-2`, `broker-2-fetcher-0`. The interceptor returns the bytes to forward, and holds them back
+ * until it has the whole client id.
  */
 function identifyCaller(connection: RelayConnection, to: number, links: ServerLinks): RelayInterceptor {
   let head = Buffer.alloc(0)

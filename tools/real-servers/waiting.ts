@@ -1,6 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises"
 
-/** For servers that start. On a busy machine that takes minutes. */
+/**
+ * For servers that start, which takes minutes on a busy machine. `pause` is the time between polls, in milliseconds.
+ */
 export const startupPolling = { seconds: 170, pause: 200 }
 
 /** Polls until the result is neither undefined nor false. */

@@ -14,6 +14,10 @@ export interface RealZooKeeperServer {
   readonly settings?: ServerProperties
 }
 
+/**
+ * A small server. `preAllocSize` is the step in kilobytes by which its transaction log grows, which is 64 MB by
+ * default.
+ */
 const javaOptions = [
   "-Xms16m",
   "-Xmx96m",

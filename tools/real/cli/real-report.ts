@@ -156,8 +156,8 @@ function describeResult(result: ReproductionResult): readonly [verdict: string, 
 }
 
 /**
- * What real servers have shown fails, whatever the file accepts, because the run has no other aim. If they differ from
- * the model, they have not reached the violation.
+ * A violation that real servers have shown always fails (`strict`), even if the file accepts it, because the run has no
+ * other aim. If they differ from the model, they have not reached the violation, and the verdict is `unreached`.
  */
 export function decideReal(
   trace: Trace,

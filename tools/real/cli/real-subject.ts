@@ -15,6 +15,8 @@ export function chooseRealSubject(trace: Trace & { readonly incident?: Incident 
 } {
   const { incident, data } = trace
   if (incident === undefined) return { trace }
+  // `checksAll` is set if the incident names no property. If it names one, `judgeTrace` gives a `step` when that is
+  // violated or reached. `isCutShort` is set if the run has ended early, for example at an impossible event.
   if (incident.checksAll ? incident.violations.length > 0 : "step" in judgeTrace(trace)) return { trace }
   if (incident.isCutShort) return { trace, obstacle: `In the model, ${describeEarlyEnd(incident)}.` }
   if (!incident.checksAll) return { trace }

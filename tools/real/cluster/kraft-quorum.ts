@@ -97,6 +97,7 @@ export class KraftQuorum implements RealQuorum {
   async #describe(broker: number, brokerMetadata: MetadataByBroker): Promise<readonly DescribedTopic[] | undefined> {
     if (parseReleaseLine(this.#kafka.plan.release) < 400) return brokerMetadata.get(broker)?.topics
     const response = await ask(this.#kafka, broker, "DescribeTopicPartitions", { topics: [] })
+    // A response with a cursor has only some of the partitions.
     return response?.nextCursor === null ? response.topics : undefined
   }
 

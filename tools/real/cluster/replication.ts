@@ -113,7 +113,8 @@ async function fetchMinIsrs(servers: RealServers, topics: readonly string[]): Pr
   const [broker] = servers.members("broker")
   // The setting holds the high watermark back since 3.7 (KAFKA-15583).
   if (broker === undefined || topics.length === 0 || parseReleaseLine(servers.kafka.plan.release) < 307) return () => 1
-  // Without ZooKeeper, the request would block a thread of the broker.
+  // While ZooKeeper has no quorum, the request would block a thread of the broker. An infinite minimum lets the high
+  // watermark stand still whenever the ISR lacks a replica.
   if (!hasQuorum(servers.statuses)) return () => Number.POSITIVE_INFINITY
   const results = await adminAt(servers.kafka, broker).describeTopicConfigs(topics, ["min.insync.replicas"])
   return (topic) => Number(results?.find(({ resourceName }) => resourceName === topic)?.configs[0]?.value ?? 1)

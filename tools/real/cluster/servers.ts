@@ -126,7 +126,10 @@ export class RealServers {
     else this.quorum.start(id)
   }
 
-  /** A broker counts as up until its controlled shutdown is over. */
+  /**
+   * Shuts a broker down. Unlike `act`, it lets the broker count as up until its controlled shutdown is over, and it has
+   * no time limit.
+   */
   async stopInTime(id: number): Promise<void> {
     await this.kafka.processes.stop(`${id}`)
     this.#statuses = withStatusAfter(this.#statuses, { is: "stop", role: "broker", id })

@@ -52,7 +52,10 @@ export async function withLogs(servers: RealServers, topics: ControllerView["top
   return new Map(views.sort(([a], [b]) => (a < b ? -1 : 1)))
 }
 
-/** The metadata of all topics, or with `[]` only that of the brokers. */
+/**
+ * With `null`, the metadata of all topics, and with `[]` only that of the brokers. Each broker gets 10 seconds to
+ * respond.
+ */
 export async function fetchMetadata(
   servers: RealServers,
   topics: null | readonly [],

@@ -28,6 +28,7 @@ export class ZooKeeperQuorum implements RealQuorum {
   }
 
   replaceDisk(id: number): void {
+    // `version-2` is the folder with ZooKeeper's snapshots and transaction logs.
     rmSync(join(this.processes.home(this.nameOf(id)), "version-2"), { recursive: true, force: true })
   }
 

@@ -43,8 +43,10 @@ export function prepareAttempts(
   const { round, before, paused } = context
   const real = observeTopic(round, topic)
   const request = ofTopic(round.requests, topic)
+  // The request gets the topic as real Kafka showed it, for example to find the leader to which the real client wrote.
   const shown = { before: ofTopic(before, topic), after: real.partitions }
   const sent = request && sendRequest(instance, tracker.driverState, request, shown)
+  // The trail starts afresh, so that it has only the steps of this round.
   const asked = { ...tracker.driverState, state: sent?.state ?? tracker.driverState.state, trail: null }
   const begun = round.server ? applyServerEvent(instance, asked, round.server, context) : asked
   // `begun` is undefined if the server event cannot happen in the model. Then, or if the round has changed nothing,
@@ -53,6 +55,8 @@ export function prepareAttempts(
   return (schedule) => {
     const rest = isIdle ? asked : settleWithSchedule(instance, begun, schedule)
     const locksOut = context.hasQuorum ? findLockedOut(instance, rest.state, paused.broker, context.cut) : []
+    // A real broker rewrites its checkpoint file for the replicas of other topics too, and so forgets the high
+    // watermarks of unused logs. `withCheckpoints` does that in this model, which has only one topic.
     const driverState = withCheckpoints(instance, withoutLockedOut(instance, rest, context), context)
     // Another topic can be the cause of a real lock-out. `compareRecording` checks that some topic is.
     const lockedOut = [...real.lockedOut, ...locksOut.filter((broker) => !real.lockedOut.includes(broker))]

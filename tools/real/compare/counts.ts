@@ -14,7 +14,7 @@ export interface ComparisonCounts {
   readonly events: number
   /** The compared events that changed the real topic. */
   readonly changing: number
-  /** The same as `events`, but the event of a server counts once for all topics. */
+  /** The compared events, if the event of a server counts once for all topics. */
   readonly distinct: number
   /** The events of servers among `distinct`. */
   readonly ofServers: number
@@ -24,7 +24,7 @@ export interface ComparisonCounts {
   readonly unseen: number
   /** How often the fair schedule differed in state or answer, and another one came closer. */
   readonly otherSchedule: number
-  /** The same for leader epochs. */
+  /** How often the fair schedule differed only in a leader epoch, and another one came closer. */
   readonly otherScheduleForEpoch: number
 }
 
@@ -48,6 +48,9 @@ export function countResults(results: readonly TopicRoundResult[]): ComparisonCo
   }
 }
 
+/**
+ * A round is an event for a topic if it has a request for it, or if it has a server event and the topic existed before.
+ */
 const isEvent = ({ topic, context: { round, before } }: TopicRoundResult): boolean =>
   ofTopic<unknown>(round.requests ?? before, topic) !== undefined
 

@@ -27,7 +27,8 @@ export function followTopics(
   rules: RuleSelection,
 ): readonly TopicRoundResult[] {
   const contexts = buildRoundContexts(recording)
-  // While no server of the quorum fails, one does what they all do together, and is much faster.
+  // If no server of the quorum ever fails, a model with one such server behaves like one with all of them, and is much
+  // faster.
   const hasFailures = recording.rounds.some(({ server }) => server?.role === "quorum")
   const cluster = { ...recording.cluster, quorum: hasFailures ? recording.cluster.quorum : 1 }
   return [...groupBy(topics, (topic) => countPartitions(contexts, topic))].flatMap(([partitions, alike]) => {

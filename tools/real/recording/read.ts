@@ -30,6 +30,7 @@ export function parseRecording(text: string, file: string): KafkaRecording {
   const { format: _, ...head } = parseLine(headLine, first, refuseHead)
   let seen: RecordedTopics = {}
   const rounds = others.map((one, at): RecordedRound => {
+    // `refuse` throws an error at this line of the file. The rounds begin at line 2.
     const refuse = refuseAt(file, at + 2)
     const line = parseLine(roundLine, one, refuse)
     const { changed = {}, unseen, controller, quorumLeader, lockedOut } = line

@@ -86,7 +86,10 @@ export function runEvent(
   return { ...now, driverState: crash(releaseModel, now.driverState, lockedOut) }
 }
 
-/** The starts of all servers that are down, those of the quorum first. */
+/**
+ * The starts of all servers that are down, those of the quorum first. If one process stands for all KRaft controllers,
+ * the model has no step that restarts it. `hasQuorum` is then false while it is down, and its restart is added here.
+ */
 function listRestarts({ model }: ReleaseModel, { state, hasQuorum }: DriverState): readonly ExternalEvent[] {
   const healing = model.actions.filter(({ kind }) => kind === "healing")
   return [

@@ -38,6 +38,9 @@ const ofBroker =
   (is: ServerEvent["is"]): Translation =>
   ({ broker }) => [{ server: { is, role: "broker", id: broker } }]
 
+/**
+ * In the model, a session can expire or a follower can fall behind at any time. A real broker must be paused for that.
+ */
 const ofSilentBroker: Translation = (choice) => [{ server: { is: "pause", role: "broker", id: brokerOf({ choice }) } }]
 
 const ofQuorum =
@@ -55,6 +58,7 @@ const ofPartition =
     { requests: { [topicOf(choice.partition)]: request(indexOf(choice.partition), choice, context) } },
   ]
 
+/** `change` gets the replicas that the partition will have once its reassignments are complete. */
 const reassigning = (change: (target: readonly number[], choice: Choice) => readonly number[]): Translation =>
   ofPartition((partition, choice, { before }) => {
     const stored = before.partitions.find((one) => one.partition === choice.partition)
@@ -62,7 +66,7 @@ const reassigning = (change: (target: readonly number[], choice: Choice) => read
     return { is: "reassign", partition, replicas: change(target, choice) }
   })
 
-/** The controller does this every five minutes. A request starts the same election at once. */
+/** The controller starts this election on its own every five minutes. A request starts the same election at once. */
 const electPeriodically = ofPartition((partition, choice, { before }) => {
   const hasLeader = before.partitions.some((one) => one.partition === choice.partition && one.leader !== null)
   return { is: hasLeader ? "elect-preferred" : "elect-unclean", partition }

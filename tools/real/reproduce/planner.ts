@@ -55,6 +55,8 @@ export function createPlan(trace: Trace, release?: string): ReproductionPlan | R
 }
 
 function planForRelease(trace: Trace, release: string): ReproductionPlan | ReproductionObstacle {
+  // `judgeTrace` replays the trace in its own model. Its result has a `step`, the number of steps up to the violation
+  // or the goal, only if the trace still gets there. `leftOut` has the steps that `--set` has made impossible.
   const judgement = judgeTrace(trace)
   if (judgement.kind === "refused")
     return newObstacle(

@@ -35,7 +35,8 @@ export interface ConfigDifference {
 }
 
 /**
- * The keys that keep the trace's values. The real cluster gets them too, or only steps that it cannot run read them.
+ * The keys that keep the trace's values. Each is either applied to the real cluster too, or read only by steps that
+ * cannot run on real servers.
  */
 const kept = [
   ...[
@@ -87,6 +88,7 @@ export function createReleaseModel(trace: Trace, release: string): ReleaseModel 
   const brokers = own.kafka.brokers + own.kafka.spareBrokers
   const { name } = trace.property
   const all = propertiesByName(trace.system, config) as readonly Property<DataPlane>[]
+  // A liveness property can consist of parts, each of which names its parent in `partOf`.
   const parts = all.filter((one) => one.kind === "afterHealing" && one.partOf?.name === name)
   return {
     ...createKafkaModel(config),

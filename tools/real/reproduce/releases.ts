@@ -39,7 +39,8 @@ export function chooseRelease(trace: Trace, wanted: string | undefined): string 
     const release = findRunnableRelease(version, mode)
     return release === undefined ? [] : [{ release, isPatch: name.endsWith(version) }]
   })
-  // A patch release with a profile of its own runs only if it fits better than all others.
+  // A patch release with a profile of its own, such as `kafka-3.9.2`, runs only if it fits better than all others. So
+  // these go to the front, because `findNearestRelease` prefers the later of two equal releases.
   runnable.sort((a, b) => Number(b.isPatch) - Number(a.isPatch))
   return findNearestRelease(
     trace,
@@ -57,6 +58,7 @@ function findNearestRelease(trace: Trace, releases: readonly string[]): string {
   const former = readBaselineValues(newestBaseline, trace.system.name)
   const isChosen = ({ id, inTrace }: ConfigDifference): boolean =>
     inTrace !== defaults.get(id) && inTrace !== former[id]
+  // The sort is stable, so after the reversal the last of several equal releases wins.
   const [best] = releases
     .toReversed()
     .map((release) => ({ release, lacked: findConfigDifferences(trace, release) }))

@@ -1,4 +1,5 @@
-// A reduced cluster has only some partitions of a topic, under their real numbers. Real servers number them from 0.
+// A model may have only some partitions of a deployed topic, under their original numbers, which `partitionIds` lists.
+// The real servers of a replay number a topic's partitions from 0, so this renames them in the trace.
 
 import { propertiesByName } from "../../../src/formats/spec/system.ts"
 import type { Trace } from "../../../src/formats/trace/read.ts"

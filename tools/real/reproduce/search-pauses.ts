@@ -74,6 +74,7 @@ function keysOf({ dryRun, events, placed, kills }: PartialPlan): readonly [strin
   const state = toCanonicalJson([placed, kills, dryRun.driverState.state])
   const without = (broker?: BrokerId): string =>
     `${paused.filter((one) => one !== broker)} ${held.filter((one) => one !== broker)} ${state}`
+  // A pause that has only just begun cannot have had an effect yet, so such a draft gets no keys without a pause.
   return [without(), ...(events.at(-1)?.action === "Pause" ? [] : held.map(without))]
 }
 

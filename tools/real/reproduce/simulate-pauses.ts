@@ -62,7 +62,8 @@ function isPossible(releaseModel: ReleaseModel, before: PlanProgress, event: Ext
       hasQuorum && staysUp(state, broker) && !paused.includes(broker) && controllerIn(releaseModel, state) !== broker
     )
   if (event.action === "Resume") return paused.includes(broker)
-  // The timers of all held brokers run at once.
+  // The timers of all held brokers run at once, so a timer can fire for a broker only if no other is held. If none is
+  // held, only a session can expire, and that begins a new pause.
   if (timer !== undefined)
     return held.length === 0 ? timer.of === "session" && !paused.includes(broker) : `${held}` === `${broker}`
   if (event.action === "ShutDownBroker" && paused.includes(broker)) return false
@@ -180,7 +181,10 @@ interface Parties {
   readonly leader?: BrokerId
 }
 
-/** Without a follower, `leader` is a server of ZooKeeper. */
+/**
+ * Whether a step involves this broker. In a step that names no follower, `leader` is a ZooKeeper server, and not a
+ * broker.
+ */
 function concerns({ choice }: Step, id: BrokerId): boolean {
   const { broker, controller, client, follower, leader } = choice as Parties
   return (
@@ -208,6 +212,9 @@ const waitsFor =
   (step: Step): boolean =>
     paused.some((broker) => concerns(step, broker)) || (held.length > 0 && isTimer(step))
 
-/** A broker that resumes fetches all metadata that it has missed, and applies it as one change. */
+/**
+ * A broker that resumes fetches all metadata that it has missed, and applies it as one change. So the steps in which it
+ * would read only the next batch are not taken.
+ */
 const readsSingleBatch = (step: Step, broker: BrokerId): boolean =>
   step.action === "ReadMetadata" && concerns(step, broker) && (step.choice as { readonly upTo: string }).upTo === "next"

@@ -199,17 +199,21 @@ function startEvent(
 ): StartedEvent | undefined {
   if (action === "Pause" || action === "Resume") return { driverState: before }
   if (action === networkAction) {
+    // All links are restored first. `withPartition` then cuts those of the network partition, if the event begins one.
     const healed = { ...before, state: deepFreeze({ ...before.state, links: releaseModel.atRest.state.links }) }
     return { driverState: withPartition(healed, findActiveCut([{ server: choice as ServerEvent }])) }
   }
   if (hasOneController(releaseModel.config) && action.endsWith("Controller")) {
+    // The model has no crash of this one controller. So `withQuorum` cuts it off from all brokers (`lost`), and for a
+    // restart changes the controller (`failover`) and heals those links (`back`).
     const changes = action === "CrashController" ? (["lost"] as const) : (["failover", "back"] as const)
     return { driverState: changes.reduce((now, change) => withQuorum(releaseModel, now, change), before) }
   }
   const { broker: _, ...others } = choice as Readonly<Record<string, unknown>>
   const isRequest = "topic" in others || "partition" in others
   if (isRequest && !before.hasQuorum) return undefined
-  // With ZooKeeper, a request names the broker that was the controller in the trace.
+  // With ZooKeeper, a request names the broker that was the controller in the trace. Another broker may have that role
+  // here, so the name is dropped. `applyEvent` takes the first possible step whose choice has the remaining values.
   const wanted = isRequest && releaseModel.hasZooKeeper ? others : (choice as Readonly<Record<string, unknown>>)
   const driverState = applyEvent(releaseModel, before, action, wanted)
   return driverState && { driverState }

@@ -120,6 +120,7 @@ export class ReproductionRunner {
     const observed = await this.cluster.until(missing, stuckMs + (timer === undefined ? 0 : lagDetectionFactor * lagMs))
     const differs = missing(observed).length > 0
     if (timer !== undefined) this.#downtime.clear()
+    // The last `stuckMs` of the pause were only the wait that has confirmed the difference, so they do not count.
     if (differs && this.#downtime.longestMs - stuckMs > noticedLagShare * lagMs) throw overlongPause()
     return roundWith(observed)
   }

@@ -45,7 +45,8 @@ export function computeTimeouts(plannedMoves: readonly PlannedMove[], sessionFac
   const pauseMs = sessionFactor * longestSilenceMs(plannedMoves)
   if (pauseMs === 0) return undefined
   const hasLag = plannedMoves.some(({ timer }) => timer?.of === "lag")
-  // A leader notices a slow follower up to half a period late.
+  // A follower that must leave an ISR has to do so before it loses its session. The allowed lag is `pauseMs`, and a
+  // leader notices a slow follower up to half that time late. So the session is three times as long.
   const neededMs = hasLag ? 3 * pauseMs : pauseMs
   const sessionMs = plannedMoves.some(waitsForSession) ? neededMs : Math.max(neededMs, sessionFactor * longSessionMs)
   return { sessionMs, ...(hasLag && { lagMs: pauseMs }) }

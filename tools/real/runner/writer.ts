@@ -31,6 +31,7 @@ export class RecordWriter {
     { record, acks }: RecordWrite,
     wait: number,
   ): Promise<void> {
+    // The last argument is the name of this client in the history.
     const client = new KafkaClient(this.#cluster, this.#history, this.#clients.length + 1)
     this.#clients.push(client)
     const outcome = await client.record(leader, produce(partition, [`${record}`], { acks: acks ? "1" : "all", wait }))

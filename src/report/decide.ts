@@ -38,7 +38,11 @@ export function decide<F extends Finding, D extends ReportedDoubt>(evidence: Evi
   return { verdict, violations, tolerated, doubts, notes, build: buildId() }
 }
 
-/** Why a finding does not fail a check, or undefined if it does. A search asks this to know whether it can go on. */
+/**
+ * Why a finding does not fail a check, or undefined if it does. A search asks this to know whether it can go on. Unless
+ * the user accepts them, faults beyond the guarantee and harms from unfixed bugs are tolerated only if Quorate has
+ * chosen the faults.
+ */
 export function findTolerance<F extends Finding>(
   finding: F,
   { faults, accepted = {}, strict = false }: Pick<Evidence<F, never>, "faults" | "accepted" | "strict">,

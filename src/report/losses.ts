@@ -45,6 +45,7 @@ export function findWeakSetting({
   minInsyncReplicas,
 }: Durability): Extract<Cause, { kind: "weak-setting" }> | undefined {
   if (replicationFactor === 1) return { kind: "weak-setting", loss: "singleReplica" }
+  // Kafka accepts -1 as another name for `all`.
   if (acks !== "all" && Number(acks) >= 0) return { kind: "weak-setting", loss: "weakAcks" }
   return minInsyncReplicas === 1 ? { kind: "weak-setting", loss: "minIsrOne" } : undefined
 }

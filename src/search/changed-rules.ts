@@ -56,7 +56,10 @@ export const undoChoice = (spec: ClusterSpec, { id, usual }: ChangedRule): Clust
 /** A pass needs a difference in this share of the planned runs, within these bounds. Only those runs say anything about a changed rule. */
 const differingRunsNeeded = { share: 0.2, least: 10, most: 200 } as const
 
-/** One in so many of those runs must begin afresh. Otherwise all may descend from one run, and show one harmless kind of difference. */
+/**
+ * Of the runs with a difference, one in so many must begin in the initial state. Otherwise all may descend from one
+ * run, and show one harmless kind of difference.
+ */
 const runsPerNewRun = 20
 
 /** Whether new runs reach the differences of a rule often enough without help. */
@@ -102,7 +105,8 @@ export function reportChangedRules(
     const runs = tally.differingRuns[rule]
     const shortfall = rareRules.includes(rule) && { newRuns: tally.differingNewRuns[rule] ?? 0, needed }
     if (runs !== undefined) return { rule, runs, hasEffect: true, ...shortfall }
-    // A choice reports no calls, so its effect on a complete search shows only in the number of states.
+    // A rule choice reports no calls, so its effect on a complete search shows only in the number of states.
+    // `listChangedRules` has the choices first, so for a replaced rule there is none at `index`.
     const choice = tally.finding === null && hasCompleteShortSearch(tally) ? plan.chosenRules[index] : undefined
     const hasEffect = choice !== undefined && countStates(search.spec) !== countStates(undoChoice(search.spec, choice))
     return { rule, runs: 0, hasEffect, ...shortfall }

@@ -39,6 +39,7 @@ export function newSearchContext(plan: SearchPlan, shouldStop: () => boolean = (
     sweep: (of) => cached(sweeps, of, () => newSweep(plan, buildWithHistory, of)),
     quorumActions: (cluster) => cached(quorums, cluster, () => plan.system.quorum?.(cluster.config)?.actions),
     specialBudgets(cluster) {
+      // The search favours the first alternative of each list, so those give the most frequent cluster.
       const usual = buildWithHistory({ picks: plan.variations.map(() => 0), fixedBugs: [] })
       const ofUsual = usual ? listSpendableBudgets(usual) : []
       return [...listSpendableBudgets(cluster).filter((name) => !ofUsual.includes(name)), ...addedActions(plan.system)]

@@ -64,12 +64,13 @@ interface Feature {
 const halvingCost = 45
 
 /**
- * In steps. Continued runs pile up events, although most counterexamples need three or four. The properties tolerate some harm after an
- * allowed loss. An entry that was drawn often should give way to another.
+ * What is added to an entry's cost, in steps. Each `event` costs, because continued runs pile up events, although most
+ * counterexamples need three or four. An `allowedLoss` costs, because the properties tolerate some harm after it. Each
+ * `draw` costs, so that an entry that was drawn often gives way to another.
  */
 const penalties = { event: 4, allowedLoss: 60, draw: 6 } as const
 
-/** The runs from an entry seldom reach its features again, so a draw counts in their place. */
+/** A draw counts as so many sightings of an entry's features, because the runs from that entry seldom reach them again. */
 const sightingsPerDraw = 2
 
 /** One odd input has dozens of rare features, so an entry has the weight of its rarest one, and not their sum. */
@@ -129,6 +130,7 @@ export class Corpus {
     })
   }
 
+  /** The features with these hashes. `salt` changes each hash, so that the same fact is another feature under another salt. */
   #lookUp(hashes: readonly number[], salt: number): readonly Feature[] {
     return cached(this.#featureLists, hashes.reduce(mixHash, salt), () =>
       hashes.map((hash) => cached(this.#features, hash ^ salt, () => ({ timesSeen: 0 }))),

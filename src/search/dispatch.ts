@@ -1,6 +1,7 @@
 // Divides the jobs of a search among threads, and puts their results back in order.
 //
-// It keeps invariants 2 and 3 of `search.ts`.
+// It creates each job once, after its round has learned exactly the results that the job needs, and it yields the results
+// in the order of their jobs. So the number of threads changes no result (invariants 2 and 3 of `search.ts`).
 // The calling thread never waits. If it has nothing else to do, it repeats the job whose result is due.
 
 import { cached } from "../support/collections.ts"
@@ -59,6 +60,7 @@ export function newDispatcher(
         if ((due + 1) % jobsInRound === 0) rounds.delete(firstOfRound(due))
         due = nextJob(range, due)
       } else if (context.shouldStop()) {
+        // A stopped search does not wait for the result that is due, but keeps the later ones that have arrived.
         for (const { results } of rounds.values()) yield* [...results.values()].filter(({ number }) => number > due)
         return
       } else work({ ...range, from: due }, made)
@@ -93,6 +95,7 @@ export function newDispatcher(
       const round = roundOf(first)
       const { results } = round
       // A shard may begin within a round. It does the earlier jobs that its own jobs learn from, and skips the rest.
+      // The largest job number stands for any later job, because no job needs more results than that one would.
       if (round.created < from && round.created >= round.needsJobsBelow(Number.MAX_SAFE_INTEGER)) round.created = from
       const needed = round.needsJobsBelow(round.created)
       for (; round.learned < needed && results.has(round.learned); round.learned += 1) {

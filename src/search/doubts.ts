@@ -41,7 +41,10 @@ export type Doubt =
   | { readonly kind: "weakInternalTopic"; readonly name: string; readonly loss: LossName }
   | { readonly kind: "rareSituation"; readonly name: string; readonly share: number; readonly wanted: number }
 
-/** A share that is not 0 never reads as 0 %. */
+/**
+ * Rounds down, but a share that is not 0 never reads as 0 %. The tiny addend corrects products such as 100 * 0.29,
+ * which is just below 29.
+ */
 export const formatShare = (share: number): string =>
   share > 0 && share < 0.01 ? "under 1 %" : `${Math.floor(100 * share + 1e-9)} %`
 
@@ -94,13 +97,17 @@ export function describeDoubt(doubt: Doubt): string {
   }
 }
 
-/** What the model lacks of a cluster that was read from its files. */
+/**
+ * A scenario has a `source` if it was read from the files of a real cluster. Its `doubts` say what the model lacks of
+ * that cluster.
+ */
 export const doubtClusterSource = ({ source }: { readonly source?: ClusterSource | undefined }): readonly Doubt[] =>
   source?.doubts.length ? [{ kind: "realCluster", name: source.doubts.join(". Also, ") }] : []
 
 /**
- * A search has no property for what the coordinators write, and the properties of transactions are exempt once a disk has
- * lost that. So a search with such faults cannot pass an internal topic with a weak setting that is not accepted.
+ * No property of a search is about the records that coordinators write to the internal topics, and the properties of
+ * transactions are exempt once a disk has lost such records. So a search with faults that lose data on disk cannot show
+ * what a weak setting of an internal topic costs. Each such setting is a doubt, unless the user has accepted it.
  */
 export function doubtInternalTopics(
   {
@@ -165,7 +172,10 @@ export function findUnexercised(
   )
 }
 
-/** The properties that a pass must have exercised: the `named` ones, the user's own, and each `alwaysForEach`. */
+/**
+ * The properties that a pass must have exercised: the `named` ones, the user's own, and each `alwaysForEach`, which
+ * says nothing unless it had an item to check (`needsAnItem`).
+ */
 export function selectDemanded<S>(
   { extension }: System,
   properties: readonly Property<S>[],
@@ -175,7 +185,10 @@ export function selectDemanded<S>(
   return properties.filter((one) => one.exercisedBy !== undefined && (names.includes(one.name) || needsAnItem(one)))
 }
 
-/** The same properties, with which random runs count the situations of those of `selectDemanded`. */
+/**
+ * Random runs count some situations only on demand, to save time. This returns the properties with that count switched
+ * on for those of `selectDemanded`.
+ */
 export const withDemandedSituations = <S>(
   system: System,
   properties: readonly Property<S>[],

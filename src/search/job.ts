@@ -85,13 +85,15 @@ export function runJob(context: SearchContext, job: Job, tasks = createTasks(con
     const hit = plan.leniency === undefined ? finding : { ...finding, ...judgeHit(context, bug, blamed) }
     const isFirst = !(knownBug in tally.knownBugs)
     count({ knownBugs: { [knownBug]: hit }, ownViolations: isOwn ? { [violation.property]: knownBug } : {} })
+    // The first hit of a bug that could fail the search may have violated only an internal property. So a short search
+    // continues from its steps, to see whether the bug also harms clients.
     const mayHarm = isFirst && tally.knownBugs[knownBug]?.kind !== "harmful" && failsSearch(plan, causeOfBug(bug))
     const harm = mayHarm && !spec.isClientsOnly ? continueHit(context, blamed) : undefined
     if (harm !== undefined) attribute(harm)
     return { ...spec, fixedBugs: [...spec.fixedBugs, knownBug] }
   }
 
-  /** With 0 runs, it only notes that these rules have an effect. */
+  /** Adds `runs` to the count of each rule that has made a difference. With 0, it only notes that these rules have an effect. */
   function countDifferences(observations: readonly RuleObservation[], runs: number, start?: RunStart): void {
     const rules = observations.filter(({ kind }) => kind === "difference").map(({ rule }) => [rule, runs])
     const differingRuns = Object.fromEntries(rules)
@@ -131,7 +133,9 @@ export function runJob(context: SearchContext, job: Job, tasks = createTasks(con
     { model, properties }: BuiltCluster,
   ): Sampler<object> {
     const checked = kind === "directed" || isSafetyOnly ? properties.filter(isSafety) : properties
-    // A walk that remembers results would hide the calls of a rule.
+    // With `isFrequent`, the engine caches the results of the model's code. That pays only if the same cluster gets
+    // many runs, and it would hide the calls of a changed rule. Some properties call a rule themselves, and
+    // `withoutObservation` keeps those calls from counting.
     const isFrequent = !hasChangedRule && plan.variations.length === 0 && spec.budgets === undefined
     return newSampler(model, hasChangedRule ? checked.map(withoutObservation) : checked, { shouldStop, isFrequent })
   }
@@ -200,6 +204,7 @@ export function runJob(context: SearchContext, job: Job, tasks = createTasks(con
     if (fixed) replayTrace(name, { trace, spec: fixed })
   }
 
+  /** Replays the trace of a known bug without any fix, to see whether that bug harms the release as it is. */
   function replayUnfixed(name: string): void {
     const fitted = traces.fitted(name)
     const spec = fitted && toUnfixedSpec(plan, fitted)
@@ -208,6 +213,7 @@ export function runJob(context: SearchContext, job: Job, tasks = createTasks(con
     if (spec && violation) attribute({ spec, violation }, name)
   }
 
+  /** Repeats a task as a harm search, if an earlier job or this one has hit a bug that could fail the search. */
   function seekHarm(task: RunBatch | BoundedSearch): void {
     const search = job.harmSearch ?? planHarmSearch(plan, tally.knownBugs)
     if (search === undefined || tally.finding !== null) return
@@ -229,6 +235,9 @@ export function runJob(context: SearchContext, job: Job, tasks = createTasks(con
   return { number: job.number, tally, states, coverage }
 }
 
-/** The hashes of a walk begin at 0 in every model. This keeps those of different clusters apart. */
+/**
+ * The hashes of a walk begin at 0 in every model, so states of different clusters could count as one. This salt keeps
+ * them apart. The factor is the usual one of multiplicative hashing.
+ */
 const saltOf = (picks: readonly number[]): bigint =>
   picks.reduce((salt, index) => BigInt.asUintN(64, (salt + BigInt(index + 1)) * 0x9e3779b97f4a7c15n), 0n)

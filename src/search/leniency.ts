@@ -27,7 +27,10 @@ export function toSearchRule({
   return { faults, accepted, strict: failOn === "all" || isListed }
 }
 
-/** Whether a harm to clients with this cause fails the search. */
+/**
+ * Whether a harm to clients with this cause fails the search. The finding is a placeholder, because only its cause
+ * matters here.
+ */
 export const failsSearch = ({ leniency }: LenientSearch, cause: Cause): boolean =>
   leniency !== undefined && findTolerance({ property: "", says: "", cause }, toSearchRule(leniency)) === undefined
 
@@ -41,8 +44,9 @@ export const isInternal = ({ system, leniency }: LenientSearch, property: Proper
   !isAmong(property, [...(leniency?.named ?? []), ...(system.extension?.properties.map(({ name }) => name) ?? [])])
 
 /**
- * The selected properties without those that an accepted setting violates by design. If they are about lost records,
- * they get the properties of the losses that would fail the search.
+ * Removes the selected properties that a tolerated setting or fault violates by design. If the selection asks about
+ * acknowledged records, it also adds each loss property whose cause would fail the search, unless that property is
+ * `excepted`.
  */
 export function withLossProperties(
   search: LenientSearch,
@@ -78,6 +82,8 @@ export function findCauseByDesign(
   if (harms === undefined || violated.length === 0) return undefined
   const own = harms.listCausesByDesign(config)[violation.property]
   if (own !== undefined) return own
+  // `exemptions` has one for each type of fault. That fault is the cause if the steps no longer violate the property
+  // once its exemption applies.
   const key = Object.keys(exemptions).find((one) => {
     if (allowedLosses[one]?.includes("affected")) return false
     const exempted = withAllowedLosses(system, model, violated, { [one]: ["affected"] })

@@ -87,12 +87,13 @@ export function createPlan(scenario: PlannedScenario, options: PlanOptions = {})
     ...(scenario.leniency && goal === undefined && { leniency: scenario.leniency }),
     chosenRules: scenario.chosen?.rules ?? [],
     writtenValues: scenario.chosen?.values ?? [],
+    // `withOwnNames` adds the properties of the user's module, which a scenario file cannot list.
     propertyNames:
       options.propertyNames ?? (scenario.propertyNames ? withOwnNames(scenario.propertyNames, system) : null),
     goal,
     isSafetyOnly,
     tracesMaySet: scenario.tracesMaySet ?? [],
-    // A user who asks for fewer runs than usual wants a quick answer.
+    // A user who asks for fewer runs than usual wants a quick answer, so the stored traces are left out.
     withoutTraces: runs < (run.runs ?? usualRuns) ? "all" : [],
     runs: isSafetyOnly ? Math.min(runs, run.runs ?? usualRuns) : runs,
     seed,
@@ -106,7 +107,10 @@ export const listKnownBugs = ({ knownBugs }: SearchPlan): readonly string[] => k
 
 export const isSafety = ({ kind }: Property<object>): boolean => kind === "always" || kind === "alwaysNext"
 
-/** The properties that are checked in a cluster. */
+/**
+ * The properties that are checked in a cluster: the named ones, or else all that it guarantees, together with the
+ * notices and the loss properties. A goal becomes a property that is violated when the goal is reached.
+ */
 export function selectPlanProperties(plan: SearchPlan, config: unknown): readonly Property<object>[] {
   const { system, propertyNames, knownBugs, failingBugs = [], goal } = plan
   if (goal !== undefined)

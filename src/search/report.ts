@@ -137,6 +137,7 @@ export function reportSearch(context: SearchContext, ending: SearchEnding): Sear
   const { plan } = context
   const { tally, states, finding, isStopped, isShard } = ending
   const { boundedSearches } = tally
+  // A stop has also ended the shrinking early, unless the trace is proved to be a shortest one.
   const cut = isStopped && finding?.violation.shortest !== true ? { shrinkingStopped: true } : {}
   const counterexample =
     finding && buildCounterexample(context, { ...finding, violation: { ...finding.violation, ...cut } })
@@ -165,7 +166,7 @@ export function reportSearch(context: SearchContext, ending: SearchEnding): Sear
   return { report, properties, tally, states: isShard ? states.hashes() : null }
 }
 
-/** The part of a report that the other strategies have too. */
+/** The part of a report that the engine's plain random runs have too. */
 function reportRandomRuns(
   { plan: { seed }, ownCluster }: SearchContext,
   { tally, states, isStopped }: SearchEnding,
@@ -188,7 +189,10 @@ function reportRandomRuns(
   })
 }
 
-/** The properties of the scenario's own cluster, the properties of the others, and their goals as far as runs have reached them. */
+/**
+ * The properties of the scenario's own cluster, and those that only other clusters have. A goal of another cluster is
+ * included only if some run has reached it.
+ */
 function collectProperties(context: SearchContext, tally: SearchTally): readonly Property<object>[] {
   const { specByProperty, checked } = tally
   const own = context.ownCluster()

@@ -4,7 +4,7 @@ import type { Shard } from "../engine/index.ts"
 import type { SearchPlan } from "./plan.ts"
 import { type SearchMode, type StrategyName, strategies, strategyNames } from "./strategies.ts"
 
-/** Building a model takes as long as two runs. More runs in a job would leave time for fewer clusters. */
+/** Each job builds a model, which takes as long as two runs. With more runs in a job, there would be time for fewer clusters. */
 const runsInJob = 12
 
 /** A default check fits one round, including its overtime. */
@@ -33,7 +33,8 @@ export function newSchedule(plan: SearchPlan, mode: SearchMode): Schedule {
     .flatMap((strategy) => {
       const { shares, makesNoPlannedRuns } = strategies[strategy]
       const share = shares[mode] ?? 0
-      // Even a short check has each type of runs, but no sweep.
+      // A strategy with planned runs has its first job at the start of the cycle, and any other half an interval later.
+      // So even a short check has each type of runs, and spends no time on a sweep.
       const delay = makesNoPlannedRuns ? 0.5 : 0
       return Array.from({ length: share }, (_, index) => ({ strategy, share, index, time: (index + delay) / share }))
     })

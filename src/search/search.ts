@@ -98,7 +98,7 @@ export function runSearch(plan: SearchPlan, watch: Partial<Watch>, sharing: Sear
     if (tally.finding !== null && (results === undefined || !plan.isEndless)) break
   }
 
-  // Then more of the same, while a changed rule has hardly made a difference.
+  // Then further jobs of the same schedule, as long as a changed rule has made a difference in too few runs.
   const needsDifferences = (): boolean => plan.mayAddRuns && isOpen() && listRareRules(plan, tally).length > 0
   const overtimeEnd = overtimeFactor * schedule.length
   if (needsDifferences())
@@ -110,7 +110,8 @@ export function runSearch(plan: SearchPlan, watch: Partial<Watch>, sharing: Sear
   // Then runs for the goals that are still missing.
   if (plan.mayAddRuns) seekGoals(overtimeEnd)
 
-  // A known bug that fails the search has not ended it, because it may have nothing to do with the user's question.
+  // A harmful hit of a known bug fails the search but has not ended it, because that bug may have nothing to do with
+  // the user's question. It is reported only if there is no new violation.
   const hit = tally.finding === null ? findWorstHit(tally.knownBugs) : undefined
   const finding = tally.finding ?? hit ?? null
   const shrink = (found: NumberedFinding): SearchFinding =>
@@ -124,8 +125,8 @@ export function runSearch(plan: SearchPlan, watch: Partial<Watch>, sharing: Sear
 const feedbackLag = 3
 
 /**
- * Without a corpus, only the first jobs of a round teach the others, and a job needs at most half of those before it.
- * So any number of threads can work, and a shard repeats few jobs.
+ * In a search that is not guided, a job learns only from so many first jobs of its round, and from at most half of the
+ * jobs before it. So any number of threads can work, and a shard repeats few jobs.
  */
 const teachingJobs = 40
 

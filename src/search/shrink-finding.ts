@@ -42,7 +42,10 @@ const withinGivenEvents: readonly ShrinkPass[] = [
   dropFixes,
 ]
 
-/** Shrinks the cluster of a finding, and then its steps. */
+/**
+ * Shrinks the cluster of a finding, and then its steps. `withShortHealing` limits the healing of each candidate, so
+ * that stalls cost less.
+ */
 export const shrinkFinding = (context: SearchContext, found: NumberedFinding): SearchFinding =>
   withShortHealing(context, found, (limited) => shrinkAsNewBug(limited, found))
 
@@ -65,14 +68,16 @@ function shrinkAsNewBug(context: SearchContext, found: NumberedFinding): SearchF
   const mayNeedKnownBug = found.trace !== undefined || replacedRules(context.plan.system).length > 0
   const fixed = mayNeedKnownBug ? reproduceIn(context.build, found, { fixedBugs }) : found
   if (fixed !== undefined) return shrinkWithAllFixes(context, fixed)
-  // A stored trace is short already. Without all fixes, a shorter trace could show only a known bug, so it is blamed again.
+  // The violation needs a known bug. A stored trace is short already, so it is not shrunk. Any other could shrink to a
+  // trace that shows only the known bug, so the result is blamed again.
   const shrunk = found.trace === undefined ? shrinkClusterAndSteps(context, found) : undefined
   return shrunk && blame(context, shrunk).knownBug === undefined ? shrunk : dropFixes(context, found)
 }
 
 function shrinkWithAllFixes(context: SearchContext, found: SearchFinding): SearchFinding {
   const shrunk = shrinkClusterAndSteps(context, found)
-  // Shrinking checks one property. A shrunk run that does not heal may violate a graver one first.
+  // Shrinking checks only the violated property. A shrunk stall may violate a safety property on its way, which is the
+  // better report.
   const stall = shrunk.violation.healing && reproduceIn(context.build, shrunk, { fixedBugs: found.spec.fixedBugs })
   if (stall === undefined) return shrunk
   const { model, properties } = requireCluster(context.build, stall.spec)
@@ -95,7 +100,10 @@ function shrinkClusterAndSteps(context: SearchContext, found: SearchFinding): Se
   return dropFixes(context, searchShorterSteps(context, home))
 }
 
-/** The shorter of two traces in the scenario itself: the one that was found, and the shortest one of a coarser model. */
+/**
+ * Moves a finding to the scenario's own cluster. It tries the steps of `fine`, and the shortest steps of the `coarse`
+ * model with their prompt deliveries written out, and returns the shorter result.
+ */
 function reproduceInScenario(
   context: SearchContext,
   fine: SearchFinding,

@@ -177,7 +177,10 @@ function ownRuns(context: SearchContext, { fixedBugs, runs }: Job, chance: Chanc
   return [{ kind: "planned", spec: scenarioSpec(fixedBugs), runs: newRuns(context.plan, runs, "swarm", {}, chance) }]
 }
 
-/** The runs get most faults of the trace and a few others. Known bugs are fixed, since many traces lead straight to one. */
+/**
+ * The runs get the budgets of the trace, most of them raised to the scenario's, and a few other budgets. Known bugs are
+ * fixed, since many traces lead straight to one.
+ */
 function runsFromTrace(context: SearchContext, job: Job, chance: Chance): readonly Task[] {
   const { plan, traces, buildWithHistory } = context
   const fitted = traces.names().length === 0 ? undefined : traces.fitted(chance.pick(traces.names()))
@@ -193,12 +196,14 @@ function runsFromTrace(context: SearchContext, job: Job, chance: Chance): readon
   return [{ kind: "planned", spec, runs: runs.map((run) => ({ ...run, start })) }]
 }
 
-/** The runs of one entry share the work of restoring its states. */
+/** A job draws only so many entries, because the runs of one entry share the work of restoring its states. */
 const entriesInJob = 3
 
 /**
- * In steps from the rare state of an entry: how far before or after it a run begins at most, and how far beyond it the
- * run goes. A guard may differ some steps before its step is taken, so the place of a fault is sought within `fault`.
+ * Distances in steps from the rare state of an entry. One number of a list is picked at random. A run begins at most
+ * `before` or `after` steps from that state, or at most `insert` steps before it if it inserts events, and it ends
+ * `beyond` steps after it. A guard may differ some steps before its step is taken, so the place of a fault is sought
+ * within the next `fault` steps.
  */
 const reach = { insert: 40, before: [4, 12, 40], after: [2, 2, 12], fault: [2, 8], beyond: [20, 30, 50] } as const
 
@@ -208,11 +213,13 @@ function corpusRuns(context: SearchContext, job: Job, chance: Chance): readonly 
   if (job.entries.length === 0) return runsOf(drawRunKind(chance))(context, job, chance)
   return job.entries.map((drawn, index): RunBatch => {
     const entry = chance.happens(probabilities.moved[drawn.kind]) ? moveEntry(context, drawn, chance) : drawn
-    // The runs get the scenario's budgets, because a stored trace has used up its own. A step that the fixes make impossible is skipped.
+    // The runs get the scenario's budgets, because a parent from a stored trace has only the budgets that it has spent
+    // already. A step that the fixes make impossible is skipped.
     const { budgets: _, ...parent } = entry.run.spec
     const fixedBugs = chance.happens(probabilities.unfixed) ? [] : listKnownBugs(plan)
     const widened = { ...parent, fixedBugs }
     const spec = buildWithHistory(widened) ? widened : entry.run.spec
+    // Adding the index spreads the remainder, so that the counts add up to the job's runs.
     const count = Math.floor((job.runs + index) / job.entries.length)
     const cluster = requireCluster(buildWithHistory, spec)
     const runs = Array.from({ length: count }, () => continueEntry(context, cluster, entry, chance))
@@ -229,7 +236,8 @@ function moveEntry(context: SearchContext, entry: CorpusEntry, chance: Chance): 
   const picks = old.picks.map((pick, list) => (chance.happens(probabilityOf(list)) ? (others[list] ?? pick) : pick))
   const spec = withPromptTiming(plan, { picks, fixedBugs: listKnownBugs(plan) }, chance)
   const [from, to] = [build(old), buildWithHistory(spec)]
-  // The steps of a quorum mean nothing in a cluster without one, and the reverse.
+  // The steps of a quorum mean nothing in a cluster without one, and the reverse. So both clusters must have one, or
+  // neither.
   if (!from || !to || !quorumActions(from) !== !quorumActions(to)) return entry
   const path = followSteps(to.model, expandSubsteps(build, old, steps.slice(0, entry.length + 1)))
   return { ...entry, run: { spec, steps: path.steps }, length: Math.max(0, path.steps.length - 1) }
@@ -267,7 +275,10 @@ function sweepOf(of: "faults" | "quorum"): SearchStrategy["createTasks"] {
 
 const sizeSurvey = { sizesInJob: 4, runs: 2 } as const
 
-/** A user's rule may matter in one cluster size only, which the weighted picks would reach late. */
+/**
+ * A user's rule may matter in one cluster size only, which the weighted picks would reach late. So the first jobs share
+ * a few directed runs in each size.
+ */
 function tryEachSize(context: SearchContext, { number }: Job, chance: Chance): readonly Task[] {
   const { plan, buildWithHistory, specialBudgets } = context
   const sizes = replacedRules(plan.system).length === 0 ? [] : listSizes(plan.variations)

@@ -26,18 +26,18 @@ export interface SearchTally {
   readonly specByProperty: Readonly<Record<string, ClusterSpec>>
   /** By cluster, as the numbers of its alternatives: its runs. */
   readonly clusters: ByName<number>
-  /** With `vary`, by size and by its value: the runs. */
+  /** With `vary`: the runs, by size setting (such as `kafka.brokers`) and then by its value. */
   readonly sizes: ByName<ByName<number>>
   /** With `vary`, by written value: the runs that had it, and the properties that those exercised. */
   readonly runsWithValue: ByName<number>
   readonly exercisedWithValue: ByName<readonly string[]>
-  /** The searches of the sweep that were searched, by their numbers. */
+  /** The small exhaustive searches that have ended without a violation. */
   readonly boundedSearches: readonly BoundedSearchResult[]
   /** What was done with each stored trace. */
   readonly traces: Readonly<Record<string, "replayed" | "skipped">>
   /** By changed rule that had an effect: the runs that showed it. */
   readonly differingRuns: ByName<number>
-  /** Those of them that began afresh, without steps of the corpus or of a stored trace. */
+  /** Those of `differingRuns` that began in the initial state, without steps of the corpus or of a stored trace. */
   readonly differingNewRuns: ByName<number>
   /** The runs that only looked for new inputs of a changed rule. They are not among `runs`. */
   readonly directedRuns: number
@@ -115,6 +115,7 @@ export function addTallies(a: SearchTally, more: Partial<SearchTally>): SearchTa
     differingNewRuns: mergeRecords(a.differingNewRuns, b.differingNewRuns, plus),
     directedRuns: a.directedRuns + b.directedRuns,
     knownBugs: mergeRecords(a.knownBugs, b.knownBugs, worse),
+    // Of two bugs, the first by name stays, so that the result does not depend on the order of the tallies.
     ownViolations: mergeRecords(a.ownViolations, b.ownViolations, (x, y) => [x, y].sort()[0] as string),
     finding: a.finding === null || b.finding === null ? (a.finding ?? b.finding) : earlier(a.finding, b.finding),
   }
@@ -139,6 +140,7 @@ function mergeRecords<T>(a: ByName<T>, b: ByName<T>, join: (a: T, b: T) => T): B
 export function tallyRuns({ model, properties }: BuiltCluster, spec: ClusterSpec, made: RunTally): SearchTally {
   const { runs, steps, depth, healed } = made
   const goals = properties.filter(({ kind }) => kind === "sometimes")
+  // `made.reached` has a count for each goal, by its position among the goals. Any other property has the position -1.
   const runsOf = (property: Property<object>): number =>
     made.reached[goals.indexOf(property)] ?? countCheckingRuns(property, made)
   const taken = Object.fromEntries(model.actions.map(({ name }, index) => [name, made.taken[index] ?? 0]))

@@ -57,7 +57,10 @@ export function doubtWrittenValues(
 export const listUntestedValues = (varied: VariedReport | undefined, property: string): readonly string[] =>
   varied?.written.flatMap(({ setting, unexercised }) => (unexercised.includes(property) ? setting : [])) ?? []
 
-/** Whoever names a property asks whether it holds with the written values. */
+/**
+ * A user who names a property asks whether it holds with the written values. So it is a doubt if only runs with other
+ * values have exercised it.
+ */
 export const doubtVariedProperties = (varied: VariedReport | undefined, named: readonly string[]): readonly Doubt[] =>
   [...new Set(named)].flatMap((name): Doubt | [] => {
     const values = listUntestedValues(varied, name)
@@ -103,6 +106,7 @@ export function reportVaried(
   return {
     sizes: Object.fromEntries(sizes),
     written: writtenValues.map(({ text, isOverride }) => {
+      // `isOverride` marks a value from `--set`. Only a value of the file gets a list of unexercised properties.
       const withValue = isOverride ? undefined : tally.exercisedWithValue[text]
       return {
         setting: text,

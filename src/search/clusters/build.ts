@@ -122,6 +122,8 @@ export function newClusterBuilders(plan: SearchPlan): ClusterBuilders {
       const selected = selectPlanProperties({ ...plan, system }, plain).filter(
         (one) => !spec.isClientsOnly || !isInternal(plan, one),
       )
+      // `config` is what a saved trace gets, so it has the history only if a trace needs that to replay. The model of
+      // random runs may have the history in any case.
       const config = isForNotice || needsHistory(system, selected) ? watched : plain
       const startDifferences = new Set<string>()
       const model = observeCalls(
@@ -153,8 +155,9 @@ function listSettings(plan: SearchPlan, spec: ClusterSpec): VaryAlternative {
   const only = Object.keys(budgets === undefined ? {} : budgetsIn(plan.config)).map(
     (name) => [`budgets.${name}`, budgets?.[name] ?? 0] as const,
   )
+  // `isWrong` marks a value that no release has, and that fixes no bug.
   const undone = spec.originalRules === true ? plan.chosenRules.filter(({ isWrong }) => isWrong) : []
-  // An alternative that switches a budget off has the last word.
+  // Later settings win. The budgets come first, so that an alternative of `vary` can still switch one off.
   return [
     ...toOverrides(Object.fromEntries(only)),
     ...listClusterSettings(plan, spec),

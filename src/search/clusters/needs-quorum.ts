@@ -27,6 +27,7 @@ function skipVotes(property: Property<object>, { initial }: Model<object>): read
   if (property.kind === "sometimes") return [{ ...property, reached: tolerating(property.reached, false) }]
   const broken = property.broken as (...args: unknown[]) => Where | null
   try {
+    // The step is a placeholder. This call only shows whether the property reads the votes at once.
     broken(initial, initial, { action: "", choice: {} })
   } catch (error) {
     // The search reports any other error, if it occurs in a real step.

@@ -17,6 +17,7 @@ const strides = [(Math.sqrt(5) - 1) / 2, ...[2, 3, 7, 11, 13, 17, 19, 23, 29, 31
  */
 export const pickAlternatives = (variations: Variations, seed: number, number: number): readonly number[] =>
   variations.map((alternatives, list) => {
+    // The signed 32-bit hash becomes a fraction from 0 to 1.
     const start = (mixHash(mixHash(seed, 2), list) >>> 0) / 2 ** 32
     const weights = alternatives.map((_, index) => 1 / Math.sqrt(index + 1))
     return findByWeight(weights, (start + number * (strides[list] ?? start)) % 1)
@@ -41,8 +42,9 @@ export function pickCluster(context: SearchContext, job: Job, timing: "own" | "p
 }
 
 /**
- * Makes some groups of messages arrive at once (`prompt`): those that every search of the sweep delivers at once, or
- * those of its first search. A cluster with a quorum keeps its timing, because the order of the votes matters.
+ * Makes some groups of messages arrive at once (`prompt`). Two times in three, those are the groups that every search
+ * of the sweep delivers at once, and otherwise those of its first search. A cluster with a quorum keeps its timing,
+ * because the order of the votes matters.
  */
 export function withPromptTiming(plan: SearchPlan, spec: ClusterSpec, chance: Chance): ClusterSpec {
   const config = tryOverrides(plan.system, plan.config, listClusterSettings(plan, spec))

@@ -1,7 +1,10 @@
 import { retrace } from "../../engine/index.ts"
 import type { ClusterBuilder, ClusterSpec, SearchFinding } from "./build.ts"
 
-/** The same finding in a changed cluster, if its steps violate the property there too. */
+/**
+ * The finding in a changed cluster, if its steps violate the property there too. It keeps `shrunkFrom`, its length
+ * before any shrinking.
+ */
 export function reproduceIn(
   build: ClusterBuilder,
   { spec, violation }: SearchFinding,

@@ -14,7 +14,10 @@ interface ModelDifference {
   readonly length: number
 }
 
-/** All guards together cost as much as many steps, so a long run compares them only in so many states and its last one. */
+/**
+ * To evaluate all guards costs as much as many steps. So a run compares the guards only in so many evenly spaced
+ * states, and in its last one.
+ */
 const guardComparisons = 2
 
 /** Yields the differences along a run of `changed`, after `from` steps: another start, another successor, or a step that only one model enables. */

@@ -15,7 +15,7 @@ function guessUnit(path: string): Unit {
   return path.startsWith(".min") ? "count" : "id"
 }
 
-/** Larger sizes and distances count as one, or a long run would always look new. */
+/** All sizes and distances from this one on count as equal, or a long run would always look new. */
 const magnitudeMax = 5
 
 const clamp = (value: number): number => Math.max(-magnitudeMax, Math.min(magnitudeMax, value))
@@ -37,6 +37,7 @@ function listFacts(input: unknown): Facts {
     else if (!isObject(value)) relations.push(`${path}=${value}`)
     else if (Array.isArray(value)) {
       relations.push(`${path} has ${clamp(value.length)}`)
+      // Of a list of objects, such as a log, only the last one is described.
       if (isObject(value[0])) visit(value.at(-1), path)
       else {
         idLists.set(path, value)
@@ -76,6 +77,7 @@ export function hashWithPairs(rule: string, facts: readonly string[]): readonly 
   return features
 }
 
+/** The shift leaves 30 bits, as in `hashWithPairs`. */
 export const hashFact = (fact: string): number => cached(hashes, fact, () => hashName(fact) >> 2)
 
 export function listInputFeatures(rule: string, input: unknown): readonly number[] {

@@ -14,7 +14,7 @@ export interface BoundedSearch {
   /** Its place in the sweep. */
   readonly number: number
   readonly spec: ClusterSpec
-  /** It goes no deeper once the model's code has run so often. That takes most of its time, and states are cheap. */
+  /** The search goes no deeper once the model's code has run so often. Those runs take most of its time, and states are cheap. */
   readonly evaluationsMax: number
   readonly statesMax: number
 }
@@ -48,6 +48,7 @@ export function runBoundedSearch(
     before = evaluations
   }
   const report = exhaustive(model, judged, { maxStates, onProgress, shouldStop: () => isSpent || shouldStop() })
+  // `bounds` lists the limits that have cut the search short. `provedDepth` counts states, and a run has one step less.
   const { states, bounds, provedDepth = 1 } = report
   const isComplete = bounds.length === 0
   const heals = report.violation === undefined && isComplete && ofHealing.length > 0

@@ -15,8 +15,9 @@ const triplesEndingIn = (last: number): readonly FaultCombination[] =>
     .filter(([first]) => first !== last)
 
 /**
- * All pairs and triples of some kinds, those of the first kinds first. So a search that is stopped has covered all pairs of some
- * kinds. There are far more triples than pairs, so those of a kind wait until the pairs have reached the square of its rank.
+ * All pairs and triples of some kinds, those of the first kinds first. So a search that is stopped has covered all
+ * pairs of some kinds. There are far more triples than pairs, so the triples of a kind wait until the pairs have
+ * reached about the square of its rank. The added half puts the triples of rank 1 after the pairs of rank 2.
  */
 export function listCombinations(kinds: number): readonly FaultCombination[] {
   if (kinds < 2) return [ranksBelow(kinds)]

@@ -57,7 +57,10 @@ interface SweepCluster extends Omit<SweepSetup, "settings">, Pick<BoundedSearch,
   readonly kinds: readonly string[]
 }
 
-/** The limits of a search. After its last search the sweep begins again with the next ones. */
+/**
+ * The limits of each search. Once the sweep has made all its searches, it repeats them with the next limits. These
+ * rounds are unrelated to the rounds of jobs.
+ */
 const rounds = [
   { evaluationsMax: 5_000, statesMax: 100_000 },
   { evaluationsMax: 50_000, statesMax: 1_000_000 },

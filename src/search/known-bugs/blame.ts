@@ -32,7 +32,8 @@ export function blame(
     reproduceIn(build, finding, { fixedBugs: [...fixedBugs, ...ids] })
   const whole = reproduceWithFixes(found, suspects)
   if (whole !== undefined) return whole
-  // Fixes can derail any trace, and that must not turn a loss by design into a bug.
+  // A fix can derail a trace that does not need its bug. So a violation that a setting or a fault explains is never
+  // blamed on a bug.
   const cluster = context.plan.leniency && build(found.spec)
   if (cluster && findCauseByDesign(context.plan, cluster, found.violation)) return found
   const short = dropSteps(context, found)
@@ -41,8 +42,8 @@ export function blame(
   const isRemovedBy = (ids: readonly string[]): boolean => reproduceWithFixes(short, ids) === undefined
   // The fixes are added in order, and the one with which the violation disappears is blamed.
   const knownBug = suspects[findShortestPrefix(suspects, isRemovedBy) - 1] as string
-  // The bug is to blame only if the original rules fail too. If that test was stopped early, it is no evidence against
-  // the user's rule.
+  // With a changed rule, the bug is to blame only if the original rules fail too. If that test was stopped early, it is
+  // no evidence against the user's rule.
   const isKnown = failsWithOriginalRules(context, short, knownBug) || context.shouldStop()
   return isKnown ? { ...short, knownBug } : short
 }
@@ -72,8 +73,9 @@ export function rankSuspects(
 }
 
 /**
- * The length of the shortest prefix that is enough, given that the whole list is. Each try builds a model, and the likeliest suspects
- * come first. So the prefix doubles until it is enough, and only then is the range halved.
+ * The length of the shortest prefix that is enough, given that the whole list is. Each try builds a model, and the
+ * likeliest suspects come first. So the prefix doubles until it is enough, and only then is the range halved. `cleared`
+ * is the longest length that is known to be too short.
  */
 export function findShortestPrefix(suspects: readonly string[], isEnough: (ids: readonly string[]) => boolean): number {
   let [cleared, enough] = [0, suspects.length]

@@ -39,6 +39,7 @@ export function judgeHit(
   if (properties.some((one) => one.name === violation.property && isInternal(plan, one)))
     return { ...hit, kind: "internal" }
   if (!failsSearch(plan, causeOfBug(bug))) return { ...hit, kind: "tolerated" }
+  // The harm counts only if it also happens without any fix, or with only the fixes that no release has.
   const unreleased = plan.knownBugs.filter(
     ({ id, fixedIn }) => fixedIn === undefined && hit.spec.fixedBugs.includes(id),
   )
@@ -49,7 +50,7 @@ export function judgeHit(
 
 /** How a job repeats its work. */
 export interface HarmSearch {
-  /** The bugs whose harm is known, and would end its runs again and again. */
+  /** The bugs to fix even so, because their harm is known already, and would end the runs again and again. */
   readonly fixedBugs: readonly string[]
   /** Set once the search fails anyway. It then only looks for a worse harm. */
   readonly isSafetyOnly: boolean
@@ -83,7 +84,8 @@ export function continueHit(context: SearchContext, hit: SearchFinding): SearchF
   const options = { seed: plan.seed, runs: limits.runs, focus: { opening: steps }, shouldStop }
   const { violation } = sampleRuns(cluster.model, cluster.properties.filter(isSafety), options)
   if (violation !== undefined || !property.includes("acknowledged-")) return violation && { spec, violation }
-  // A replica that lacks a record gets it back within a few steps, so random faults seldom come soon enough.
+  // The hit is about an acknowledged record. A replica that lacks one gets it back within a few steps, so random faults
+  // seldom come soon enough. So each fault type gets a small exhaustive search from the end of the hit.
   const spent = Object.fromEntries(countSpentBudgets(cluster.model, steps))
   const faults = cluster.model.actions.flatMap(({ kind, spends }) => (kind === "fault" && spends) || [])
   for (const fault of listSpendableBudgets(cluster).filter((name) => faults.includes(name))) {

@@ -62,8 +62,8 @@ export function shrinkCluster(context: SearchContext, found: SearchFinding): Sea
 }
 
 /**
- * How many different steps the protocol has. That grows with the processes, the partitions and the detail. Of two such clusters,
- * the one with fewer settings is smaller.
+ * The size of a cluster: how many different steps its protocol has. That grows with the processes, the partitions and
+ * the grain. The fraction breaks a tie in favour of the cluster with fewer settings.
  */
 function measureCluster(plan: SearchPlan, build: ClusterBuilder, spec: ClusterSpec): number {
   const actions = build(spec)?.model.actions.filter(({ kind }) => kind === "protocol")

@@ -1,4 +1,4 @@
-// A shrinking pass for long counterexamples, which removes events: faults, requests and repairs. shrink.ts runs it.
+// A shrinking pass for long counterexamples, which removes events: faults, requests and repairs. shrink-finding.ts runs it.
 
 import { type Chance, type Model, retrace, type Step } from "../../engine/index.ts"
 import { listEvents } from "../../engine/random/generate/retime.ts"
@@ -11,12 +11,12 @@ import { dropSteps } from "./steps.ts"
 import { listCoarserSpecs, shortLength } from "./timing.ts"
 
 /**
- * The limit is on attempts and not on states, so that a long trace gets as many as a short one. A run may exceed the
- * finding by some steps.
+ * The limit is on attempts and not on states, so that a long trace gets as many attempts as a short one. The run of an
+ * attempt may be `spareSteps` longer than the finding.
  */
 const limits = { attempts: 300, spareSteps: 40 } as const
 
-/** Each attempt picks how often it omits something. That is either one event, or all events of its type. */
+/** Each attempt picks one of these numbers, and omits something so often. That is either one event, or all events of its type. */
 const omissions = [0, 1, 1, 1, 2, 2, 3, 5]
 const wholeTypeProbability = 0.3
 
@@ -54,6 +54,7 @@ export function dropEventsAndRetime(
     const { model } = cluster
     const target = cluster.properties.filter(({ name }) => name === property)
     const events = omitSome(model, eventsOf(source), chance)
+    // A `Retimer` runs such a script: it takes the events in order, and generates the protocol's steps between them.
     const script = { events, mayReplace: !keepsChoices, stepsMax: length + limits.spareSteps }
     const { violation } = cached(retimers, cluster, () => newRetimer(model, target)).run(script, chance.below(2 ** 31))
     if (violation === undefined) return undefined

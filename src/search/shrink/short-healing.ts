@@ -16,6 +16,7 @@ export function withShortHealing(
 ): SearchFinding {
   const { healing = [], unsettledAfter } = found.violation
   const usual = estimateHealingSteps(requireCluster(context.build, found.spec).model)
+  // The limit leaves room for the finding's own healing, unless that never settled.
   const limit = Math.max(usual, unsettledAfter === undefined ? healing.length : 0)
   const limited = new WeakMap<BuiltCluster, BuiltCluster>()
   function build(spec: ClusterSpec): BuiltCluster | undefined {
@@ -23,6 +24,8 @@ export function withShortHealing(
     return cluster && cached(limited, cluster, () => ({ ...cluster, model: withHealingLimit(cluster.model, limit) }))
   }
   const shrunk = shrink({ ...context, build })
+  // A healing that has ended at the limit may only have needed more steps, so it is repeated in the model without the
+  // limit.
   const { unsettledAfter: cutAfter, ...violation } = shrunk.violation
   if (cutAfter === undefined) return shrunk
   const { model, properties } = requireCluster(context.build, shrunk.spec)

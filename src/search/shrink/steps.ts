@@ -18,7 +18,7 @@ export function dropSteps(context: SearchContext, found: SearchFinding, most: nu
   }
 }
 
-/** The same for the finding that is reported. */
+/** `dropSteps` with the higher limit, for the finding that is reported. */
 export const dropStepsPatiently = (context: SearchContext, found: SearchFinding): SearchFinding =>
   dropSteps(context, found, statesMax.patient)
 

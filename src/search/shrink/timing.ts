@@ -25,7 +25,7 @@ export function deliverPromptly({ plan, build }: SearchContext, found: SearchFin
   return best
 }
 
-/** The groups of messages that the model can deliver at once. */
+/** The groups of messages that the model can deliver at once. An optional part, such as transactions, has groups of its own. */
 function listPromptGroups({ system, config }: SearchPlan): readonly string[] {
   const optional = hasOptionalPart(system, config) ? (system.optionalPart?.promptGroups ?? []) : []
   return [...(system.promptGroups ?? []), ...optional]
@@ -36,6 +36,7 @@ export function expandSubsteps(build: ClusterBuilder, spec: ClusterSpec, steps: 
   const { model } = requireCluster(build, spec)
   const path = followSteps(model, steps)
   return path.steps.flatMap((step, index): readonly Step[] => {
+    // `within` lists the substeps of a step, and is empty if it has none.
     const finer = model.story?.within?.(path.states[index] as object, step) ?? []
     return finer.length === 0 ? [step] : finer
   })
@@ -44,7 +45,7 @@ export function expandSubsteps(build: ClusterBuilder, spec: ClusterSpec, steps: 
 /** A counterexample of up to so many steps fits a screen, and shrinks well step by step. */
 export const shortLength = 25
 
-/** The states that each timing may make in the first round. Each further round doubles them. */
+/** The states that each attempt of `dropEventsInOrder` may generate in the first round. Each further round doubles them. */
 const statesAtFirst = 1_000
 const usualRounds = 2
 

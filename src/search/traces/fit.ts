@@ -80,8 +80,9 @@ function fitTrace(plan: SearchPlan, trace: StoredTrace, picks: readonly number[]
 }
 
 /**
- * The trace's values for the keys of `tracesMaySet`, which the scenario lets a stored trace override. An undefined
- * value undoes what an alternative has set.
+ * The trace's values for the keys of `tracesMaySet`, which the scenario lets a stored trace override. `*` in a key
+ * stands for any name. A key that neither the trace nor the scenario has gets the value undefined, which undoes what an
+ * alternative of `vary` has set.
  */
 function pickTraceSettings(
   { config, tracesMaySet = [] }: SearchPlan,

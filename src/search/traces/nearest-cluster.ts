@@ -19,7 +19,10 @@ const listLeaves = (value: unknown, path: string): (readonly [string, unknown])[
 
 const flattenConfig = (config: unknown): Leaves => new Map(listLeaves(config, ""))
 
-/** How much a difference counts. Steps seldom survive another size, and mostly ignore what the trace does not have. */
+/**
+ * How much a difference counts. Steps seldom survive another `size`. They mostly ignore an `extra` setting, which only
+ * the scenario has. `number` is for two numbers, and `setting` for any other values.
+ */
 const costs = { size: 1_000, number: 15, setting: 10, extra: 1 } as const
 
 /** Returns a function that picks from each list of `vary` the alternative that brings the scenario closest to a configuration. */
@@ -48,6 +51,7 @@ export function newNearestCluster(plan: SearchPlan): (wanted: unknown) => readon
     if (allowed === undefined || wanted === undefined) return wanted === undefined ? costs.extra : costs.setting
     if (sameData(narrowings[key]?.(allowed as never, wanted as never, config as never), wanted)) return 0
     if (typeof allowed !== "number" || typeof wanted !== "number") return costs.setting
+    // The fraction is below 1, so it only breaks a tie in favour of the closer number.
     return costs.number + Math.abs(allowed - wanted) / (allowed + wanted)
   }
 

@@ -39,7 +39,8 @@ export function hasRegressed(system: System, trace: StoredTrace, rulesFrom: unkn
   const rules = ruleChoicesIn(system, trace.config).filter(
     ({ path }) => partAt(rulesFrom, path) !== partAt(trace.config, path),
   )
-  // With another setting, such as for unclean elections, the property may not be guaranteed at all.
+  // A value with the label `setting` is one that an operator chooses, such as unclean elections. With another setting,
+  // the property may not be guaranteed at all.
   const hasOtherSetting = rules.some(({ path, labels }) => labels?.[String(partAt(trace.config, path))] === "setting")
   if (hasOtherSetting || trace.model !== system.name || !trace.name.startsWith("bugs/")) return false
   const values = Object.fromEntries(rules.map(({ id, path }) => [id, partAt(rulesFrom, path)]))
@@ -48,8 +49,9 @@ export function hasRegressed(system: System, trace: StoredTrace, rulesFrom: unkn
 }
 
 /**
- * The known bugs that may explain why a trace violates its property. The fix of a current bug often removes an old bug too, and
- * would hide its return. So where it has returned, only the listed bugs of old releases remain.
+ * The known bugs that may explain why a trace violates its property. The fix of a current bug often removes an old bug
+ * too, so the return of the old bug would be blamed on the current one. So if the trace's bug has returned, the only
+ * suspects are the bugs whose rules differ from the defaults, as those of old releases do.
  */
 export function findSuspects(
   { system, knownBugs }: SearchPlan,
@@ -64,7 +66,11 @@ export function findSuspects(
   )
 }
 
-/** The cluster in which the trace of a bug runs on the release as it is. A slow timer would change how that trace starts. */
+/**
+ * The cluster in which the trace of a bug runs on the release as it is. `slowTimers` are switches for steps that wait
+ * for a slow timer, and one that the trace lacks would change how it starts. They are switched off for a safety
+ * property, because a violation without those steps is one with them too.
+ */
 export function toUnfixedSpec({ system, config }: SearchPlan, { spec, trace }: FittedTrace): ClusterSpec {
   const isOn = (one: unknown, key: string): boolean => partAt(one, key.split(".")) === true
   const isOfSafety = propertiesByName(system, config).some((one) => one.name === trace.property && isSafety(one))

@@ -39,7 +39,7 @@ export const listEntries = ({ bugs, errors, reports }: BugCatalogue): readonly C
   ...bugs.map((bug) => ({ kind: "bug", bug }) as const),
 ]
 
-/** All entries, and then what only the rules mention. */
+/** The bugs that have an entry, and then those that only `spec/rules` names, in the history of a rule or elsewhere in it. */
 export function buildBugCatalogue({ bugs, outOfScope }: BugCorpus, root: string): readonly CatalogueBug[] {
   const folder = join(root, "spec/rules")
   const all = [...bugs, ...outOfScope].map(toCatalogueBug)

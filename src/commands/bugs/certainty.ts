@@ -4,13 +4,16 @@ import { extractTerms, isPair, splitWords } from "./words.ts"
 
 /** A variable part of a message, such as a broker's address or a consumer's position, has at most this many words and numbers. */
 const gapWordsMax = 40
-/** The suffix of a class is optional if the rest of its name has several words. */
+/** A question may omit `Exception` or `Error` at the end of a class name, if the rest of that name has several words. */
 const optionalSuffix = /(?<=^(?:Kafka)?(?!Kafka)(?:[A-Z][a-z]+){2,})(?:Exception|Error)$/
 
-/** librdkafka says "3/3" for all brokers. */
+/** The words of a text, as messages are compared. librdkafka says "3/3" where it means all brokers, so that becomes "all". */
 const spell = (text: string): string => splitWords(text.replaceAll(/\b(\d+)\/\1\b/g, "all")).join(" ")
 
-/** Returns a test of whether the question contains a message, in any case and with any punctuation. */
+/**
+ * Returns a test of whether the question contains a message, in any case and with any punctuation. `…` in a message
+ * stands for a part that varies.
+ */
 export function newQuoteTest(question: string): (message: string) => boolean {
   const spelled = ` ${spell(question)} `
   return (message) => {
@@ -27,7 +30,10 @@ export const isName = (question: string): boolean => !/\s/.test(question.trim())
 const restatedMin = { words: 0.75, pairs: 1 / 3 }
 /** A longer question contains a statement if it has this share of the statement's terms. */
 const containedMin = 0.75
-/** Three words and their two pairs. Fewer occur in many unrelated questions. */
+/**
+ * The fewest terms of such a statement: three words and their two pairs. A shorter one would occur in many unrelated
+ * questions.
+ */
 const containedTermsMin = 5
 
 /** Returns a test of whether one line of an entry says the same as the question. `shareOf` is the part of the question that some terms cover. */
@@ -37,7 +43,7 @@ export function newRestatementTest(
 ): (text: EntryText) => boolean {
   const asked = new Set(extractTerms(question))
   const pairs = [...asked].filter(isPair)
-  // The name of an error counts only as a whole.
+  // The name of an error counts only as a whole, so a line must have all its pairs.
   const pairsMin = pairs.length * (isName(question) ? 1 : restatedMin.pairs)
   const restates = (terms: readonly string[]): boolean =>
     shareOf(terms) >= restatedMin.words && pairs.filter((pair) => terms.includes(pair)).length >= pairsMin

@@ -23,7 +23,7 @@ const describeEffects = (effects: readonly BugEffect[]): Pick<EntryText, "messag
   shared: effects.flatMap(({ symptoms }) => symptoms),
 })
 
-/** Only the name and the first sentence of a common error or a report. */
+/** Keeps only the first two statements, which for a common error or a report are its name and its first sentence. */
 export const keepHeadline = ({ statements }: EntryText): EntryText => ({
   messages: [],
   statements: statements.slice(0, 2),

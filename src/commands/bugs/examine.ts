@@ -128,6 +128,7 @@ export function countRunsToViolation(
   { seed, runs }: RunsOfSeed,
   watch: Partial<Watch> = {},
 ): RunsOfSeed | null {
+  // Only the number of runs matters, so a violation is not shrunk. Every run heals, so that each can find a stall.
   const least = { healEvery: 1, extraRuns: 0, shrinkStatesMax: 0, certifyStatesMax: 0 }
   const report = explore(model, [property], { ...watch, ...least, depth: runDepth, strategy, runs, seed })
   return report.violation === undefined ? null : { seed, runs: report.runs }

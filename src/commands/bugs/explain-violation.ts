@@ -69,6 +69,7 @@ function isHarmless(
     loop: plain(loop),
   }
   const trace = { file: "", notes: [], system, data, property, overrides: fixes }
+  // With a `healingLimit`, healing ends after so many steps, so that a cluster that never settles costs little.
   const model = withHealingLimit(system.model(changed), healingLimit)
   if (judgeTrace({ ...trace, config: changed, model }).kind !== "fixed") return false
   // `judgeTrace` skips the steps that are impossible. If a fix only adds messages, the rest of the trace gets stuck

@@ -104,7 +104,10 @@ interface Search {
   readonly found: Pick<MatrixCell, "verdict" | "length" | "states" | "depth">
 }
 
-/** The scenario with the rules of a version, except those that it gives itself; undefined if it cannot be built. */
+/**
+ * The configuration of a bug's scenario with the rules of a version. A rule that the scenario sets itself stays.
+ * Undefined if it cannot be built.
+ */
 function buildConfig({ document }: Bug, system: System, profile: string, root: string): unknown {
   const path = [...(system.profileAt ?? []), "profile"]
   const override = { text: `${path.join(".")}=${profile}`, path, value: profile }
@@ -175,6 +178,8 @@ export function selectComparableBugs(
   const versioned = new Set(profiles.map(({ system }) => system))
   const why = ({ model, system }: Bug): string | undefined => {
     if (!versioned.has(model)) return `there are no versions of the model ${model}`
+    // A bug's `system` is the product that has it, where `kraft` means Kafka in KRaft mode. A profile's `system` is the
+    // name of a model.
     const product = system === "kraft" ? "kafka" : system
     const isOf = (profile: Profile): boolean => profile.system === model && profile.name.startsWith(`${product}-`)
     return profiles.some(isOf) ? undefined : `the versions of the model ${model} are not of ${system}`

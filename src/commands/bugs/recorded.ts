@@ -31,7 +31,10 @@ export const formatFigures = (figures: readonly BugFigures[]): string => `${JSON
 
 /** Steps to count for each random run that a bug needs: ten seeds, of about fifty states each. */
 const stepsPerRun = 500
-/** The cost of a bug without figures, so that it does not come last. */
+/**
+ * The cost of a bug without figures. It is the highest, so that such a bug does not come last if the costliest are
+ * examined first.
+ */
 const unknownCost = Number.MAX_SAFE_INTEGER
 
 /** Roughly how many steps it takes to examine a bug, by the figures of its last run. */

@@ -16,15 +16,25 @@ interface ScoredEntry extends RankedEntry {
   readonly score: number
 }
 
-/** Score factors. Most questions are about a common error, and few people hit a bug that no release has. */
+/**
+ * The factors by which an entry's score is multiplied. Most questions are about a common error, and few people hit a
+ * bug that no release has. `otherSubject` is for an entry about another product or feature, and `quoted` for one whose
+ * message the question contains.
+ */
 const factors = { usualCause: 1.4, report: 1.1, bug: 1, unlikelyBug: 0.5, otherSubject: 0.5, quoted: 2 } as const
-/** Bugs and reports with one effect have similar scores. So that they leave room for others, each of the first few lowers the next. */
+/**
+ * Bugs and reports with one effect have similar scores, and would crowd out all other entries. So a score is multiplied
+ * by `factor` for each better entry of its kind, at most `timesMax` times.
+ */
 const crowding = { factor: 0.9, timesMax: 5 }
 /** An entry that restates the question matches if it has this share of the best score. */
 const scoreShareMin = 0.6
 /** The best entry also matches if it leads by this factor, and has this share of the question's weighted words. */
 const clearLead = { factor: 1.3, wordShare: 0.7 }
-/** Fewer words, such as "leader election", are keywords. They select bugs. An error or a report must have them side by side in its headline. */
+/**
+ * A question with fewer words than this, such as "leader election", consists of keywords. Any bug that has them
+ * matches, but an error or a report matches only if it has them side by side in its headline.
+ */
 const descriptionWordsMin = 3
 
 function likelihoodOf(entry: CatalogueEntry): number {

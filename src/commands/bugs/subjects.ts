@@ -15,7 +15,7 @@ const notModelled: Readonly<Record<string, RegExp>> = {
 }
 
 const zooKeeper = /zoo ?keeper|\bzk\b|\bznodes?\b|\bensembles?\b|\bzoo\.cfg\b/i
-/** Not as a part of a host name, such as kafka-zookeeper-0. */
+/** The words that show a text to be about Kafka. They do not count within a host name, such as kafka-zookeeper-0. */
 const kafka = /(?<![\w.-])(?:kafka|kraft|broker|topic|producer|consumer|controller|offset|isr)s?(?![\w-])/i
 
 /** The subjects of a text that no model has. */

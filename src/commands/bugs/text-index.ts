@@ -1,9 +1,12 @@
 import MiniSearch from "minisearch"
 import { extractTerms, isPair } from "./words.ts"
 
-/** A low `b` spares the entries that list many wordings. MiniSearch's `d` is a bonus for each shared term, which would favour them. */
+/**
+ * The parameters of BM25. `b` is the penalty for a long text, and is low so that entries with many wordings do not
+ * suffer. MiniSearch's `d` is a bonus for each shared term, which would favour those entries.
+ */
 const bm25 = { k: 1, b: 0.5, d: 0 }
-/** The words of a pair also score on their own. */
+/** A pair weighs less than a word, because its two words also score on their own. */
 const pairBoost = 0.35
 
 /** A text that shares terms with the question. */

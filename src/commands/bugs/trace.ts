@@ -46,6 +46,7 @@ export function rewriteBugTrace(bug: Bug, side: BugScenario, recorded: string): 
   const { system, config, model, property } = isCurrent(bug) ? withReleasedRules(bug, side) : side
   const old = parseTrace(bug, recorded)
   const { steps, healing = [], loop = [] } = old
+  // `withChanges` replays the steps as far as they are possible, and notes in each what it changes in the state.
   const all = withChanges(model, [...steps, ...healing, ...loop])
   const healed = steps.length + healing.length
   if (steps.length !== bug.length || all.length < healed + loop.length) return null

@@ -9,7 +9,10 @@ export const stopWords: readonly string[] =
     /\s+/,
   )
 
-/** The usual word, and others for the same thing. All their forms are replaced. */
+/**
+ * The usual word, and others for the same thing. All their forms are replaced. Digits are dropped first, so "k s"
+ * stands for k8s.
+ */
 export const synonyms: Readonly<Record<string, readonly string[]>> = {
   not: [
     "no",

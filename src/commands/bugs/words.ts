@@ -12,7 +12,7 @@ export const splitWords = (text: string): readonly string[] =>
     .match(/[a-z]+|\d+/g) ?? []
 
 const stems = new Map<string, string>()
-/** The stemmer would turn "one" into "on". */
+/** Short words are not stemmed, because the stemmer would turn "one" into "on". */
 const stem = (word: string): string => (word.length <= 3 ? word : cached(stems, word, () => stemmer(word)))
 const stemPhrase = (phrase: string): readonly string[] => splitWords(phrase).map(stem)
 
@@ -50,7 +50,7 @@ const smallCount = /(?<![\w.-])[1-7](?= (?:node|broker|server|replica|controller
 function stemWords(text: string): readonly string[] {
   const plain = text
     .replaceAll(javaPackage, "")
-    // The topic would otherwise match every text about a consumer's offsets.
+    // `__consumer_offsets` becomes one word, because it would otherwise match every text about a consumer's offsets.
     .replaceAll("consumer_offsets", "offsetstopic")
     .replaceAll(/(?<=leader\W{1,3})-1\b/gi, "none")
     .replaceAll(smallCount, (digit) => numerals[Number(digit)] ?? digit)

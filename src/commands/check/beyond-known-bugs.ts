@@ -30,6 +30,7 @@ export function runBeyondKnownBugs(scenario: Scenario, context: CheckContext): E
   const checked = selectProperties(scenario, request.properties)
   const named = checked.filter(({ isConditional }) => !isConditional).map(({ name }) => name)
   const search = newSearchContext(createPlan(scenario, { propertyNames: ["all", ...named] }), watch.shouldStop)
+  // The bugs whose harm to clients would fail the check. In a search, those are the ones that a later release fixes.
   const fixable = idsOf(knownBugs.filter((bug) => failsSearch(scenario, causeOfBug(bug))))
   const met = new Map<string, KnownBugHit>()
   let hasFixableHit = false
@@ -40,7 +41,10 @@ export function runBeyondKnownBugs(scenario: Scenario, context: CheckContext): E
     return { ...runEngine(fixed, own, options), changed: fixes.map(({ text }) => text) }
   }
 
-  /** Notes the known bugs behind the violations of a search. Returns the ids of those that the search goes on after. */
+  /**
+   * Notes the known bugs behind the violations of a search. `tolerated` has the ids of those that the search goes on
+   * after, and `blamed` has the harmful one for each violated property.
+   */
   function attribute(outcome: EngineResult, fixedBugs: readonly string[]) {
     const hits = violationsOf(outcome.report)
       .filter(({ property }) => checked.some(({ name }) => name === property))
@@ -67,6 +71,7 @@ export function runBeyondKnownBugs(scenario: Scenario, context: CheckContext): E
     request: { ...request, checkpoint: undefined, known: undefined, ...more },
   })
 
+  /** Searches with these bugs fixed, and begins again with one more fix after each tolerated hit. */
   function searchPast(fixedBugs: readonly string[], own: CheckContext): EngineResult {
     const outcome = runWith(fixedBugs, own, noShrinking)
     const { tolerated, result } = attribute(outcome, fixedBugs)
@@ -80,6 +85,9 @@ export function runBeyondKnownBugs(scenario: Scenario, context: CheckContext): E
     return isSame ? { ...result, ...shrunk, blamed: cause === undefined ? {} : result.blamed } : result
   }
 
+  // A search is pinned to one model if it has shards or a saved search. It cannot begin again with a further fix, so it
+  // fixes bugs from the start: in shards those that would not fail the check, and in a saved search those that the user
+  // has accepted.
   const isShared = shards !== undefined || request.shard !== undefined
   const isPinned = isShared || request.checkpoint !== undefined || request.known !== undefined
   const fixedAtStart = idsOf(isPinned ? knownBugs : []).filter((id) =>
@@ -105,7 +113,8 @@ export function runBeyondKnownBugs(scenario: Scenario, context: CheckContext): E
   if ((met.size === 0 && !hasFixableHit) || result.report.violation !== undefined || request.shard !== undefined)
     return result
 
-  // The searches above ended at each bug's first violation, which may have been an internal one.
+  // The searches above ended at each bug's first violation, which may have been an internal one. So one more search
+  // checks only what clients see, to find out whether a fixable bug harms them.
   const harm = hasFixableHit ? searchPast([], unpinned({ isClientsOnly: true })) : undefined
   if (harm?.report.violation !== undefined) return harm
   const says = "the search ended before it knew whether the bugs that later releases fix can harm clients"

@@ -65,6 +65,7 @@ function checkCluster(
 ): CheckResult {
   const settings = merged?.settings ?? resolveRunSettings(given, request)
   const isSearch = request.incident === undefined && request.goal === undefined
+  // A search gets the known bugs of its release, and exemptions for the faults that no guarantee covers.
   const scenario = isSearch ? withLeniency(given, request) : given
   const watch = newCheckWatch(host, settings, request, progress)
   const shards = merged && {
@@ -80,6 +81,7 @@ function checkCluster(
   const isGoalSearch = request.goal !== undefined
   const idleRules = findIdleRules(outcome, merged?.rulesThatDiffered)
   const own = listOwnProperties(scenario, request)
+  // Only a check that has made all its runs can say what they have left unused.
   const isWhole = request.shard === undefined && report.violation === undefined
   const unreadProperties = isWhole ? listUnreadProperties(outcome, report, own) : []
   const found = { ...outcome, report, idleRules, newLosses, unreadProperties }
@@ -87,7 +89,8 @@ function checkCluster(
   const { verdict, doubts } = decided
   // Rare rules are changed rules that made a difference in too few runs for a pass.
   const hasRareRules = outcome.searched?.report.rareRules !== undefined
-  // Input without effect may be the cause of these doubts.
+  // An undecided check still names its unused input if it has one of these doubts, because that input may be their
+  // cause.
   const hasIdleChecks = hasRareRules || doubts.some(({ kind }) => kind === "unexercisedProperty")
   const namesUnused = isWhole && (verdict !== "undecided" || (stopped === undefined && hasIdleChecks))
   const result: Omit<CheckResult, "seconds"> = {
@@ -107,7 +110,8 @@ function checkCluster(
     isGoalSearch,
     stopped,
   }
-  // These come last, because they run the model again, which must not count as a use of a replaced rule.
+  // The next two calls come last, because they run the model again, which must not count as a use of a replaced rule.
+  // Both are skipped after an interrupt, and if memory has run out.
   if (report.engine === "random" && hasOwnCode(scenario.system) && (stopped ?? "time") === "time")
     compareSampleOfRuns(outcome.scenario.model, outcome.properties, report)
   const advice = isGoalSearch || (stopped ?? "time") !== "time" ? undefined : outcome.incident?.advise()

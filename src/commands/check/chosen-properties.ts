@@ -33,7 +33,8 @@ function selectNamed(scenario: Scenario, names: readonly string[] | undefined): 
   if (names === undefined) {
     const possible = system.properties(config).map(({ name }) => name)
     const notices = allProperties.filter((one) => isNotice(one) && possible.includes(one.name))
-    // Those of the extension may be for other settings of a user's model.
+    // The module's properties were built for the default settings of a user's model, so each gives way to its namesake
+    // in this configuration.
     const own = system.extension?.properties.map((one) => allProperties.find(({ name }) => name === one.name) ?? one)
     const implied = [...new Set([...notices, ...(own ?? [])])]
     const present = [...properties.map(({ name }) => name), ...listExceptions(scenario.propertyNames)]
@@ -91,6 +92,8 @@ export function withNoticeTracking(
     goal === undefined
       ? needsHistory(system, selectProperties(scenario, properties))
       : allProperties.some((property) => property.name === goal && isNotice(property))
+  // Random runs can afford the history, so they always record it. The exception is `--known`, which compares their
+  // states with those of a saved search.
   const mayRemember = engine !== "exhaustive" && goal === undefined && known === undefined
   if (system.watched === undefined || !(isWanted || mayRemember)) return scenario
   const watched = system.watched(config)

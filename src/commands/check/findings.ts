@@ -70,7 +70,10 @@ function findBug(
   return suspects.filter(({ id }) => id === knownBug).map(causeOfBug)[0]
 }
 
-/** A loss that would fail the search has a property of its own, unless the user has selected other properties. */
+/**
+ * The notices that have occurred, and whose cause the search tolerates. A loss that would fail the search is not listed
+ * here, because it has a loss property of its own, unless the user has selected other properties.
+ */
 function listToleratedLosses({ scenario, report, properties }: EngineResult): readonly CheckFinding[] {
   const causes = scenario.system.harms?.listCausesByDesign(scenario.config) ?? {}
   return properties.filter(isNotice).flatMap(({ name, says }) => {

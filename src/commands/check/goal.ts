@@ -22,7 +22,10 @@ export function negateGoal(
   throw new QuorateError("UNKNOWN_PROPERTY", `--goal: expected a goal of ${system.name}, found ${name}${meant}`)
 }
 
-/** The verdict of a search for a goal. */
+/**
+ * The verdict of a search for a goal. The engine has checked the negated goal, so its `violated` means that the goal is
+ * reached.
+ */
 export function decideGoalVerdict(
   { verdict }: Pick<Report, "verdict">,
   isStopped: boolean,
@@ -32,8 +35,9 @@ export function decideGoalVerdict(
 }
 
 /**
- * The precondition of a goal can hold although no run reaches it. A search that has visited every state has proved that
- * the scenario rules such a goal out, so its verdict stands. A goal that the scenario names must still be reached.
+ * A scenario gets each goal whose precondition it meets, but that does not ensure that a run can reach it. If a
+ * complete search has missed only such goals, it has proved that the scenario rules them out, so the verdict becomes
+ * `holds`. Any other goal must still be reached.
  */
 export function withoutRuledOutGoals(scenario: Scenario, report: Report): Report {
   if (report.engine !== "exhaustive" || report.verdict !== "unreached" || report.bounds.length > 0) return report

@@ -7,7 +7,10 @@ import { decideOverGuesses, markOf } from "../../report/decide.ts"
 import type { CheckOptions } from "./options.ts"
 import type { CheckResult } from "./outcome.ts"
 
-/** `checkOne` gets the first value with `isFirst`. Only that check uses shards and saved searches, which belong to one model. */
+/**
+ * Calls `checkOne` for each value of the scenario's guess, and divides the time limit among them. `isFirst` marks the
+ * check of the scenario's own value. Only that one uses shards and saved searches, which belong to one model.
+ */
 export function checkOverGuesses(
   scenario: Scenario,
   request: CheckOptions,

@@ -19,7 +19,10 @@ export interface CheckOptions {
   readonly trace?: TraceEvents | undefined
   /** Set if they are timings of the events of an incident. */
   readonly incident?: IncidentToCheck | undefined
-  /** The code for the events that show a weak setting, which only the models of a cluster load. */
+  /**
+   * Runs the few fixed events with which each weak setting loses a record. It is passed in, because only the models of
+   * a cluster load that code.
+   */
   readonly runWeakScripts?: typeof runWeakScripts | undefined
   readonly run: RunSettings
   readonly budget?: number | undefined
@@ -83,7 +86,11 @@ export function resolveRunSettings(scenario: Scenario, request: CheckOptions): R
   return engine === "random" ? { ...settings, strategy: chooseStrategy(scenario, settings, request) } : settings
 }
 
-/** `mixed` generates faults by their budgets. It has no single model whose states could be compared or get stuck. */
+/**
+ * The default is `mixed`, but that generates faults by their budgets, so a model without budgets gets `swarm`. `mixed`
+ * also uses many models, whereas `--known` compares the states of one model, and `--deadlock` looks for a stuck state
+ * in one.
+ */
 function chooseStrategy(
   { model }: Scenario,
   { strategy }: RunSettings,

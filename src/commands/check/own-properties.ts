@@ -16,7 +16,7 @@ export function listOwnProperties(scenario: Scenario, { properties, goal }: Chec
 
 /**
  * By property of the user: a known bug that violates it. A bug's trace may end at another property, and violate the
- * user's on the way.
+ * user's on the way, so the trace of each hit is retraced for each of the user's properties.
  */
 export function findOwnKnownViolations(
   { met = [], ownViolations, searched }: EngineResult,

@@ -16,9 +16,12 @@ const startsAt = { seconds: 4, states: 1_000_000 } as const
 /** An explicit search whose frontier has shrunk to this share of its peak is near its end. So the diagram waits, at most so long. */
 const nearEnd = { frontier: 0.9, seconds: 15 } as const
 const sliceSeconds = 1
-/** Up to here, the explicit search may finish after a proof, because it also decides liveness. */
+/**
+ * The diagram checks liveness only from a sample of states. So after its proof, the explicit search may go on if there
+ * are at most so many states.
+ */
 const liveStatesMax = 10_000_000
-/** From here on, it cannot finish. */
+/** If the diagram has found more states than this, the explicit search cannot finish, and is stopped. */
 const explicitStatesMax = 100_000_000
 
 export interface RaceResult {
@@ -69,13 +72,17 @@ export function raceWithDiagram(
     frontierMax = Math.max(frontierMax, progress.frontier)
     const isAhead = states > progress.distinct
     watch.onProgress(isAhead ? { ...progress, diagramStates: states } : progress)
+    // `fairStates` is set once the explicit search has visited all states, and is checking liveness.
     if (progress.distinct < startsAt.states || progress.fairStates !== undefined) return
     const elapsed = host.now() - began
     if (!isAhead && elapsed < nearEnd.seconds && progress.frontier < nearEnd.frontier * frontierMax) return
+    // The share of the elapsed time that the diagram may have. It is larger while the diagram leads, and for its first
+    // three seconds.
     const share = states > 10 * progress.distinct ? 0.9 : isAhead || seconds < 3 ? 0.25 : 0.1
     if (elapsed >= startsAt.seconds && seconds < share * elapsed && isWorking()) advance(progress)
   }
 
+  // `healedStates` is the size of the sample for liveness. It is 0 if the check has no liveness property.
   const awaitsLiveness = (): boolean =>
     Boolean(decided?.diagram?.healedStates) && !decided?.violation && states <= liveStatesMax
   let wasOvertaken = false
@@ -104,6 +111,7 @@ export function raceWithDiagram(
     return { report }
   }
   host.err(`note: the decision diagram gives no verdict, because ${givenUp}`)
+  // This frees the memory of the diagram before the explicit search begins again.
   diagram = undefined
   return { report: wasOvertaken && !watch.shouldStop() ? searchExplicitly(watch) : report }
 }

@@ -10,7 +10,10 @@ import { toOverrides, tryOverrides } from "../../formats/spec/variations.ts"
 import { negateGoal } from "./goal.ts"
 import type { EngineResult } from "./outcome.ts"
 
-/** The replaced rules that have returned another result than the original, in any thread. */
+/**
+ * The replaced rules that have returned another result than the original, in any thread. The threads share
+ * `differenceFlags`, which has one byte for each rule.
+ */
 export const rulesThatDiffered = (system: System): readonly string[] =>
   replacedRules(system).filter((_, index) => system.extension?.differenceFlags[index] === 1)
 

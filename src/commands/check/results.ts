@@ -19,7 +19,10 @@ export const listCheckedProperties = ({ report }: CheckResult): readonly Propert
 export const goalsOf = ({ report, properties }: CheckResult): readonly PropertyReport[] =>
   report.properties.filter(({ kind, name }) => kind === "sometimes" && !has(properties.filter(isNotice), name))
 
-/** Whether the check has everything that follows from its scenario, and not just some properties that were named. */
+/**
+ * Whether the check has all properties and goals that its configuration meets the preconditions of, and not just some
+ * named ones.
+ */
 export const checksAllProperties = ({ scenario: { system, config }, properties }: CheckScope): boolean =>
   system.properties(config).every(({ name }) => has(properties, name))
 

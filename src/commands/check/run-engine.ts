@@ -39,7 +39,10 @@ import { newRunPool } from "./threads/run-pool.ts"
 import { newSearchPool } from "./threads/search-pool.ts"
 import { bytesLeft } from "./watch.ts"
 
-/** `more` has further options for random runs. */
+/**
+ * `more` has further options for random runs. `withNoticeTracking` may exchange the model for one that also records
+ * what notices read.
+ */
 export function runEngine(given: Scenario, context: CheckContext, more: ExploreOptions = {}): EngineResult {
   const { host, settings, request, shards } = context
   const { goal, shard } = request
@@ -89,6 +92,8 @@ export function runEngine(given: Scenario, context: CheckContext, more: ExploreO
       omitUndefined<ExploreOptions>({ ...watch, ...more, runs, depth, seed, strategy, crew, shard, tallies }),
     )
   const threads = crew?.close() ?? 1
+  // After an exhaustive search, a goal that no state reaches need not spoil the proof. And the model of such a search
+  // does not record what some notices read, so `withUnseenNotices` looks for those separately.
   const proved = request.properties === undefined ? withoutRuledOutGoals(scenario, walked) : walked
   const isWhole = goal === undefined && context.watch.stopped() === undefined
   const report = isWhole ? withUnseenNotices(scenario, properties, proved) : walked
@@ -136,7 +141,8 @@ function searchAll(
   const { model } = scenario
   const { checkpoint: file, search } = request
   const { all, verify } = search
-  // Other threads know the properties of the model only.
+  // Other threads build the model's properties from their names, and a negated goal is not among those. So a goal gets
+  // one thread.
   const workers = request.goal === undefined ? (search.workers ?? 1) : 1
   const symmetry = search.symmetry === "on"
   const how = { symmetry, verify: verify === true, conditional: listConditional(properties) }
@@ -152,6 +158,8 @@ function searchAll(
     crew: workers > 1 ? newSearchPool(host, scenario, workers, how) : undefined,
     memoryLeft: (needed) => bytesLeft(host, request, needed),
   })
+  // `of` is the identity of a saved search: its build, its configuration and its question. `withFileName` names the
+  // file in errors.
   const searchFrom = (place: Checkpoint | undefined, of = formatIdentity(scenario, request)): ExhaustiveReport =>
     withFileName(file, () => exhaustive(model, properties, { ...options, ...(place && { checkpoint: place }), of }))
   const known = file === undefined || checkpoint?.load === undefined ? undefined : readSavedSearch(host, file)
@@ -181,7 +189,7 @@ function searchAll(
   return withoutShortestClaim(continued)
 }
 
-/** One of the saved states may be a shorter counterexample. */
+/** This build has not checked the saved states, so one of them may violate the property after fewer steps. */
 function withoutShortestClaim(report: ExhaustiveReport): ExhaustiveReport {
   if (report.violation === undefined) return report
   const violations = report.violations.map((violation) => ({ ...violation, shortest: null }))

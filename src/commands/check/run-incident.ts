@@ -42,7 +42,8 @@ export function toIncidentScenario({ incident, property }: IncidentTrace): Scena
 export function runIncidentTimings(scenario: Scenario, context: CheckContext, given: IncidentToCheck): EngineResult {
   const { candidates } = given
   const [first, ...others] = candidates
-  // These come first and have an end, so that `--budget` leaves time for each.
+  // The other candidates are checked first, and with a limited number of timings, so that `--budget` leaves time for
+  // each.
   const finite = { ...context, request: { ...context.request, isEndless: false } }
   const later = context.request.goal === undefined ? others : []
   const results = later.map(({ trace }) => runCandidate(toIncidentScenario(trace), finite, trace, given))
@@ -50,9 +51,12 @@ export function runIncidentTimings(scenario: Scenario, context: CheckContext, gi
   const reports = [decide(result.evidence), ...results.map(({ evidence }) => decide(evidence))] as const
   const { verdict, violations, doubts, notes } = decideOverCandidates(candidates, reports, reports.map(summarise))
   if (verdict !== "undecided") {
+    // `violations` begins with those of the first candidate, which `result` has already. The rest occur only in the
+    // others.
     const findings = [...result.evidence.findings, ...violations.slice(reports[0].violations.length)]
     return { ...result, evidence: { ...result.evidence, findings, notes } }
   }
+  // An undecided check shows no counterexample.
   const { violation: _, ...report } = result.report
   const incident = { ...result.incident, shown: undefined }
   return { ...result, report, incident, evidence: { faults: "given", findings: [], doubts } }
@@ -97,12 +101,13 @@ function runCandidate(scenario: Scenario, context: CheckContext, settled: Incide
   const trace = shown?.trace ?? settled
   const applicable = selectProperties(trace.config)
   const selected = selectProperties(scenario.config).filter(({ name }) => applicable.some((one) => one.name === name))
-  // A harm to a record fails whichever properties are selected.
+  // A harm to a record fails the check whichever properties are selected, so its property is added if it is missing.
   const isMissing = ({ name }: Property<object>): boolean =>
     name === shown?.property && selected.every((one) => one.name !== name)
   const properties = [...selected, ...propertiesByName(system, trace.config).filter(isMissing)]
   const isStopped = watch.stopped() !== undefined
-  // All timings have the same events, so the share of a situation would say nothing.
+  // All timings have the same events, so the share of the runs with a situation would say nothing. Without
+  // `exercisedBy`, the report omits it.
   const uncounted = properties.map(({ exercisedBy: _, ...property }) => property as Property<object>)
   const report = buildRandomReport(uncounted, { seed, statesSeenMax }, shown && toViolation(shown), {
     ...counts.totals(),
@@ -135,7 +140,10 @@ function nameOutcome({ worst, findings }: TimingResults, failing: readonly Timin
   return findings.some(({ cause }) => "loss" in cause) ? "allowed-loss" : undefined
 }
 
-/** The report, the findings and the saved traces refer to a violation by its identity. */
+/**
+ * The report, the findings and the saved traces compare violations by identity, so each finding must always get the
+ * same object.
+ */
 const wholeRuns = new WeakMap<TimingFinding, Violation>()
 
 /** A harm that violates no property stands for the whole run, which a saved trace then shows. */

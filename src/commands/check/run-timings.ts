@@ -28,8 +28,8 @@ import { doubtIdleEvents } from "./timing-counts.ts"
 import type { TraceEvents } from "./trace-events.ts"
 
 /**
- * The probability that a timing keeps the trace's `prompt` setting (the channels that deliver at once), and that it
- * then also keeps some of the trace's first steps as they are.
+ * `ownPrompt` is the probability that a timing keeps the trace's `prompt` setting. `ownStart` is the probability that
+ * such a timing also keeps some of the trace's first steps as they are.
  */
 const probabilities = { ownPrompt: 0.3, ownStart: 0.4 } as const
 
@@ -61,6 +61,8 @@ export function runTimings(scenario: Scenario, context: CheckContext, trace: Tra
   function prepare(spec: ClusterSpec): ClusterTimings {
     return cached(used, JSON.stringify(spec), () => {
       const cluster = requireCluster(search.buildWithHistory, spec)
+      // Some properties call a replaced rule themselves, and `withoutObservation` keeps those calls from counting as
+      // its use.
       const retimer = newRetimer(cluster.model, cluster.properties.map(withoutObservation), statesSeenMax)
       return { spec, cluster, retimer }
     })
@@ -68,6 +70,7 @@ export function runTimings(scenario: Scenario, context: CheckContext, trace: Tra
 
   function tryTiming(number: number): void {
     const chance = deriveChance(plan.seed, "timing", number)
+    // `isOwn` says whether the timing keeps the trace's own `prompt`.
     const isOwn = number === 0 || chance.happens(probabilities.ownPrompt)
     const timed = { ...scenarioSpec(), ...(liftsPrompt && !isOwn && { settings: { prompt: [] } }) }
     const { spec, cluster, retimer } = prepare({ ...timed, fixedBugs: Object.keys(tally.knownBugs) })
@@ -85,6 +88,8 @@ export function runTimings(scenario: Scenario, context: CheckContext, trace: Tra
     const missed = timing.impossible.filter((step) => trace.events.includes(step) && !isNeedless(step))
     for (const event of missed) impossible.set(event, (impossible.get(event) ?? 0) + 1)
     counts.tried += 1
+    // `isWhole` says that the timing got to the end of its events, and `isSettled` that the cluster settled before
+    // each.
     counts.complete += Number(timing.isWhole && missed.length === 0)
     counts.settled += Number(timing.isWhole && missed.length === 0 && timing.isSettled)
     attribute({ spec, cluster }, timing, number)

@@ -53,7 +53,7 @@ type SavedSearchUse =
   | { readonly kind: "resume"; readonly of: string }
   /** Another build has saved the same states, but has checked them with its own rules and properties. */
   | { readonly kind: "distrust"; readonly of: string; readonly savedBy: string }
-  /** An earlier model has searched the same scenario. */
+  /** An earlier revision of the model has searched the same scenario, so the saved states are of no use. */
   | { readonly kind: "restart" }
 
 /** Throws if the file has a different search. Such a file is never replaced, because the user may have named it by mistake. */
@@ -82,7 +82,10 @@ export function chooseUse(
   throw otherSearchError(["config"])
 }
 
-/** What a user has changed can change derived parts of the question too. Those are named only if nothing else differs. */
+/**
+ * One change by the user can change several derived parts of the question. So the error names the flags that differ, or
+ * else the keys of the scenario, and the derived parts only if nothing else differs.
+ */
 function otherSearchError(differing: readonly string[]): QuorateError {
   const flags = differing.filter((name) => name.startsWith("--"))
   const keys = differing.includes("config") ? ["config"] : differing.filter((name) => name in scenarioSchema.shape)

@@ -46,7 +46,10 @@ const runTally = z.object({
   situations: z.record(z.string(), count).optional(),
 })
 
-/** Of the strategy `mixed`. The checksum shows that this version wrote it. */
+/**
+ * The tally of the strategy `mixed`. Its field `search` is not validated, because the shard's checksum shows that this
+ * version wrote it.
+ */
 const searchTally = z.object({ ...ofAnyTally, search: z.custom<SearchTally>() })
 
 /** The field `shard` of a report: all that `merge` reads. */
@@ -82,7 +85,10 @@ export const shardSchema = z.object({
 
 export type ShardJson = z.infer<typeof shardSchema>
 
-/** Identifies the question of a check. Hashes of states are written in the byte order of the machine. */
+/**
+ * A hash of all that decides the verdict of a check. It includes the byte order of the machine, because the hashes of
+ * states are written in that order.
+ */
 export const hashQuestion = (scenario: Scenario, request: CheckOptions): string =>
   hashData([describeQuestion(scenario, request), endianness()])
 
@@ -149,7 +155,7 @@ export function decodeRunTally({ tally }: ShardJson): RunTally {
   return { ...tally, states: decodeHashes(tally.states) }
 }
 
-/** The same for the strategy `mixed`. */
+/** The tally of a shard of the strategy `mixed`, as the result of one job. */
 export function decodeJobResult({ tally, index }: ShardJson): JobResult {
   invariant("search" in tally, "all shards have the same strategy")
   return { number: index - 1, tally: tally.search, states: [decodeHashes(tally.states)] }

@@ -38,7 +38,9 @@ export function shrinkTrace(
   const plan = createPlan({ system, config }, { propertyNames: [property.name] })
   const context = newSearchContext(plan, shouldStop)
   let best: SearchFinding = { spec: scenarioSpec(), violation: start }
-  // Each round of events costs twice as much as the one before, so single steps get their turn in between.
+  // `dropEventsInOrder` makes `rounds` rounds, and each costs twice as much as the one before. A check makes two, so
+  // this begins with three. The passes on single steps get their turn before each further round. `withShortHealing`
+  // limits the healing of each candidate, so that stalls cost less.
   for (let rounds = 3; !shouldStop(); rounds += 1) {
     best = withShortHealing(context, best, (limited) => {
       const retimed = dropEventsAndRetime(limited, best, { round: rounds })

@@ -38,6 +38,7 @@ export class TimingCounts {
     const count = (counts: Map<string, number>, name: string): unknown => counts.set(name, (counts.get(name) ?? 0) + 1)
     for (const { action } of run.steps) count(this.#taken, action)
     for (const name of run.checked) count(this.#checked, name)
+    // A report expects the runs that reached a notice both under `reached` and under `checked`.
     for (const { name } of run.notices) for (const counts of [this.#reached, this.#checked]) count(counts, name)
     for (const hash of hashes) if (this.#states.size < statesSeenMax) this.#states.add(hash)
     for (const [index, event] of this.#events.entries()) {

@@ -15,7 +15,10 @@ import type { Candidates } from "../replay/guesses.ts"
 export interface TraceEvents extends Pick<Violation, "property" | "steps" | "healing" | "loop"> {
   /** Those of `steps` that are faults, requests or repairs. */
   readonly events: readonly Step[]
-  /** Whether `--set` has chosen `prompt`. Otherwise that only describes the timing of the trace itself. */
+  /**
+   * Whether `--set` has chosen `prompt`, so that every timing must keep it. Otherwise `prompt` only describes how the
+   * trace itself was timed.
+   */
   readonly keepsPrompt: boolean
 }
 
@@ -79,7 +82,10 @@ export function toTimingsScenario(
   }
 }
 
-/** `--set` can remove an action from the model. Its steps are still events, which are never possible. */
+/**
+ * `--set` can remove an action from the model. Its steps must still be listed as events, although they are never
+ * possible, so the trace's own model is asked in that case.
+ */
 function findEvents({ system, model, data }: Trace): readonly Step[] {
   const isComplete = data.steps.every(({ action }) => model.actions.some(({ name }) => name === action))
   return listEvents(isComplete ? model : system.model(data.config), data.steps)

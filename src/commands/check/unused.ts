@@ -37,6 +37,8 @@ export function findUnusedInput(outcome: EngineResult, shouldStop: () => boolean
   const comparedRuns = searched?.report.runs ?? countComparedRuns(outcome)
   const rules = chosen?.rules ?? []
   const unseen = searched?.report.changedRules.filter(({ hasEffect }) => !hasEffect).map(({ rule }) => rule)
+  // The strategy `mixed` has measured the effects itself. Otherwise they are measured here, and a stop discards the
+  // results, because two searches that were cut short can look equal.
   const idle = unseen
     ? rules.filter((rule) => unseen.includes(formatChoice(rule)))
     : rules.filter((rule) => measuresNoEffect(outcome, rule, shouldStop)).filter(() => !shouldStop())
@@ -68,6 +70,7 @@ function measuresNoEffect(outcome: EngineResult, rule: ChangedRule, shouldStop: 
   const seed = report.engine === "random" ? report.seed : 1
   const hasSameRuns = (["events", "races", "swarm"] as const).every((strategy, index, all) =>
     isSame((model) => {
+      // Adding the index spreads the remainder over the three strategies.
       const runs = Math.floor((countComparedRuns(outcome) + index) / all.length)
       const { tally } = sampleRuns(model, [], { strategy, seed, runs, shouldStop })
       return [tally.taken, tally.states?.length]

@@ -76,7 +76,10 @@ export function decideCheck(input: CheckInput, found: Found, shouldStop: () => b
   }
 }
 
-/** No line of a file accepts a violation in a strict check, or a bug whose rule the command line sets. */
+/**
+ * Removes the advice on how to accept a violation where following it would not help: in a strict check, and for a bug
+ * whose rule the command line sets.
+ */
 function withoutIdleAcceptance(
   violation: Judged<CheckFinding>,
   { scenario, request }: CheckInput,
@@ -90,14 +93,17 @@ function withoutIdleAcceptance(
 
 const withWords = (doubt: Doubt): ReportedDoubt => ({ ...doubt, says: describeDoubt(doubt) })
 
-/** A goal that the model has selected can be left out. One that the user has written or named is wanted. */
+/**
+ * Doubts about the goals that no run has reached. A goal that the user has written or named gets a doubt of its own.
+ * The goals that the model has selected share one doubt, which shows how to leave them out.
+ */
 function doubtMissedGoals({ properties }: Report, { scenario, request }: CheckInput): readonly Doubt[] {
   const own = scenario.system.extension?.properties.map(({ name }) => name) ?? []
   const wanted = [...listNamedProperties(scenario, request), ...own]
   const missed = properties.flatMap(({ name, kind, verdict }) =>
     kind === "sometimes" && verdict === "unreached" ? name : [],
   )
-  // The files of a cluster have no place for a list of properties.
+  // The files of a cluster have no place for a list of properties, so their goals cannot be left out.
   const selected = scenario.source ? [] : missed.filter((name) => !wanted.includes(name))
   const entries = [...(scenario.propertyNames ?? ["all"]), ...selected.map((name) => `except ${name}`)]
   return [
@@ -116,7 +122,8 @@ const hasStep = (report: Report): boolean =>
 function readEngineVerdict(report: Report, stopped: StopReason | undefined): Exclude<Verdict, "violated"> {
   const hasRun = report.engine === "exhaustive" || report.runs > 0
   if (stopped !== undefined && !(stopped === "time" && hasRun)) return "undecided"
-  // A decision diagram only samples liveness.
+  // A decision diagram checks liveness only from a sample of states. Such a property has only `passed`, so the whole
+  // check is no proof.
   const isSampled = report.verdict.startsWith("holds") && report.properties.some(({ verdict }) => verdict === "passed")
   return report.verdict === "violated" || isSampled ? "passed" : report.verdict
 }
@@ -163,8 +170,9 @@ const mayLoseRecords = (scenario: Scenario, { trace }: CheckOptions, { propertie
   canLoseData(scenario)
 
 /**
- * A named property is checked also without its precondition, and a violation is then true. A pass counts only if the
- * property could have failed: the scenario merely has more faults than it tolerates, or it says something in any case.
+ * A named property is checked even if the scenario does not meet its precondition, and a violation is then real. But a
+ * pass counts only if the property could have failed. That is so if some cluster has it, at least in its conditional
+ * form or as a loss by design, or if it says something without its precondition too (`isOptional`).
  */
 function findUnmetPreconditions(scenario: Scenario, named: readonly string[], found: Found): readonly Doubt[] {
   const { system, config, variations } = scenario

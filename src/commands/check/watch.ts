@@ -31,6 +31,7 @@ export function newCheckWatch(
   function reasonToStop(): StopReason | undefined {
     if (host.isInterrupted()) return request.endsWhenStopped ? "time" : "interrupted"
     if (budget < Number.POSITIVE_INFINITY && host.now() - start >= budget) return "time"
+    // An exhaustive search watches its memory itself, because it can go on with hashes in place of states.
     return engine === "exhaustive" || bytesLeft(host, request) > 0 ? undefined : "memory"
   }
 

@@ -10,7 +10,10 @@ import { failsSearch } from "../../search/leniency.ts"
 import { listNamedProperties } from "./chosen-properties.ts"
 import type { CheckOptions } from "./options.ts"
 
-/** A dynamic quorum, which Kafka recommends, does not have this loss. */
+/**
+ * The losses that fail a search unless the user accepts them. A lost disk of a static voter is one, because a dynamic
+ * quorum, which Kafka recommends, does not have this loss.
+ */
 const alwaysFailing = ["staticVoterDiskLosses"]
 
 export function withLeniency(
@@ -23,7 +26,8 @@ export function withLeniency(
   const ofRelease = isCustom(given.system) ? [] : listKnownBugs(given)
   const all = [...listed, ...ofRelease.filter(({ id }) => listed.every((one) => one.id !== id))]
   const accepted = { losses, bugs: [...bugs, ...knownBugs.map(({ id }) => id)] }
-  // Who sets the rule of a bug on the command line wants to see what that value does.
+  // A user who sets the rule of a bug on the command line wants to see what that value does, so that bug fails the
+  // search.
   const failing = [
     ...[...failOn, ...alwaysFailing].filter((name) => !losses.includes(name) && !accepted.bugs.includes(name)),
     ...all.filter((bug) => isSetBy(bug, overrides)).map(({ id }) => id),
@@ -55,7 +59,11 @@ function listUsedBudgets({ system, config, variations }: Scenario): readonly str
 export const canLoseData = (scenario: Scenario): boolean =>
   listUsedBudgets(scenario).some((name) => name === "lostDisks" || name === "lostTails")
 
-/** The loss properties are not exempt, because they are there for the topics whose settings are weak. */
+/**
+ * An entry of `allowedLosses` for each fault that the scenario has, and whose cost the search tolerates. The loss
+ * properties are not exempt, because they are there for the topics whose settings are weak. A key is the name of the
+ * fault's budget, except that a topic is recreated by spending `topicsDeleted`.
+ */
 function exemptFaults(scenario: Scenario): Scenario["allowedLosses"] {
   const { harms, exemptions = {} } = scenario.system
   if (harms === undefined) return {}

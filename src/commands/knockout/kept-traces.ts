@@ -80,6 +80,8 @@ function withoutLaterChoices(trace: Trace): Trace | undefined {
 function withCurrent(trace: Trace, rules: readonly RuleChoice[]): Trace | undefined {
   const config = withCurrentValues(trace.system, trace.config, rules)
   const built = buildChangedModel(trace.system, config, null)
+  // A trace can name a parent property, such as `cluster-heals`, which stands for several others.
+  // `withParentProperties` adds the parents.
   const property = withParentProperties(built?.properties ?? []).find(({ name }) => name === trace.property.name)
   if (built === undefined || property === undefined) return undefined
   const changed = { ...trace, config, model: built.model, property }

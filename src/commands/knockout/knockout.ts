@@ -25,7 +25,10 @@ export interface KnockoutOptions {
   readonly root: string
   readonly settings: RunSettings
   readonly rules: readonly SpecRule[]
-  /** Makes the watch of the next search. All searches left share the remaining time, except the part kept for later. */
+  /**
+   * Makes the watch of the next search. The searches that are left share the remaining time, except the share `kept` of
+   * the whole time, which is for the small scenarios.
+   */
   readonly watch: (searchesLeft: number, kept: number) => SearchWatch
   /** Called when the result of a change is known. */
   readonly onRow?: (row: KnockoutRow) => void

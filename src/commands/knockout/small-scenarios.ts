@@ -5,7 +5,7 @@ import type { KnockoutRow, SearchWatch } from "./row.ts"
 import { buildChangedModel, type RuleChange, withCurrentValues } from "./rule-change.ts"
 import { findViolations } from "./violations.ts"
 
-/** The settings of runs in a small scenario: enough to find most violations. */
+/** The settings of runs in a small scenario: enough to find most violations. With `healEvery: 1`, every run checks liveness. */
 const settings = { engine: "random", runs: 300, depth: 80, seed: 1, healEvery: 1 } as const
 
 /**

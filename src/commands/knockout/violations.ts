@@ -13,7 +13,7 @@ export interface ViolationSummary {
 /** The result of checking a model for all properties that it violates. */
 export interface FoundViolations {
   readonly breaks: readonly ViolationSummary[]
-  /** The same with their steps. */
+  /** The violations of `breaks`, with their steps. */
   readonly violations: readonly Violation[]
   /** Runs made in the last round, which broke nothing new, and runs planned for it; both 0 after an exhaustive search. */
   readonly runs: number
@@ -42,6 +42,8 @@ export function findViolations(
     ...(maxStates === undefined ? {} : { maxStates }),
     ...(memoryLeft === undefined ? {} : { memoryLeft }),
   })
+  // `bounds` lists the limits that the search has hit. The depth is one that the scenario has asked for, so it does not
+  // count.
   const isCut = verdict === "undecided" || bounds.some(({ bound }) => bound !== "depth")
   return { breaks: violations.map(summariseViolation), violations, runs: 0, runsMax: 0, isCut }
 }
@@ -58,6 +60,7 @@ function findRandomViolations(
   }: RunSettings & { readonly healEvery?: number },
   watch: Watch,
 ): FoundViolations {
+  // The engine does not have the strategy `mixed`, which searches many clusters, so `events` takes its place.
   const strategy = given === "mixed" ? "events" : given
   const breaks: ViolationSummary[] = []
   const violations: Violation[] = []

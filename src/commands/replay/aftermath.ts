@@ -32,10 +32,14 @@ export function findAftermath(trace: LoadedTrace, steps: readonly Step[]): After
         isNotice(one) &&
         states.some((state, at) => checkPropertyAt(one, state, states[at - 1], steps[at - 1]) !== null),
     )
+  // The empty lists are for a model without records.
   return { last, run, allowed, lost: [], unacknowledged: [], lostTopics: [], ...incidents?.findLosses(states) }
 }
 
-/** Whether `--settle` would take more steps after this state. */
+/**
+ * Whether `--settle` would take more steps after this state: whether one protocol step, other than a consumer's read,
+ * can run.
+ */
 export const isUnsettled = ({ incidents, model }: LoadedTrace, state: object): boolean =>
   incidents !== undefined &&
   runFairly(

@@ -18,7 +18,10 @@ export function doubtUnexercisedIn(
   return doubtUnexercised(properties, watch.listUnexercised(), exerciseAdvice.events)
 }
 
-/** Whether Quorate has saved the file as a counterexample. Its fix may rule out the situation of its property. */
+/**
+ * Whether Quorate has saved the file as a counterexample, which shows in the keys that it writes. Such a file need not
+ * exercise its property, because a fix may rule out that situation.
+ */
 export const isCounterexample = ({ data: { found, baseline, module }, incident }: LoadedTrace): boolean =>
   [found, module, incident === undefined ? baseline : undefined].some((one) => one !== undefined)
 

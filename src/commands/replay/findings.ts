@@ -54,7 +54,9 @@ export function explainIncident(
 ): { readonly findings: readonly RunFinding[]; readonly advice: Advice | undefined } {
   const { incident, incidents } = trace
   const found = incidents?.listIncidentFindings(incident.plan, { ...incident, violations }, named) ?? []
+  // `states` is absent in a run that is too long to show.
   const blame = incident.states && incidents?.newIncidentBlamer(incident.plan)
+  // The empty map is the timing in which the cluster settles after each event.
   const findings = found.map((one) => blame?.(one, new Map()) ?? one)
   const advice = incidents?.adviseOnIncident(
     trace,
@@ -67,6 +69,7 @@ export function explainIncident(
 function findTracedCause(trace: LoadedTrace): Cause | undefined {
   const id = findTracedBugId(trace.data.says)
   const entry = id === undefined ? "" : readBugEntry(id, join(packageRoot, "spec/bugs"))
+  // A string is the error for an unknown id, and a bug that is `outOfScope` is in no model.
   const [bug] = typeof entry === "string" || "outOfScope" in entry ? [] : findPresentBugs(trace, [entry])
   return bug && toBugCause(bug)
 }

@@ -17,7 +17,10 @@ export interface Candidate<T extends LoadedTrace = LoadedTrace> {
 
 export type Candidates<T extends LoadedTrace = LoadedTrace> = readonly [Candidate<T>, ...Candidate<T>[]]
 
-/** The file with each value under which its events are possible, Kafka's default first. If there is none, the value with which most are. */
+/**
+ * One candidate for each value of the guess with which all events or steps are possible, Kafka's default first. If
+ * there is no such value, those with which most are possible.
+ */
 export function loadCandidates(document: SpecDocument, load: (document: SpecDocument) => LoadedTrace): Candidates {
   const trace = load(document)
   const { guess } = trace
@@ -45,8 +48,9 @@ function countMissed({ incident, model, data }: LoadedTrace): number {
 }
 
 /**
- * One report for all candidates. `reports` and `results` have an entry for each, the latter in a few words. If all
- * fail, it also has the violations that only a later one has, so that one line accepts them all.
+ * One report for all candidates. `reports` has the report of each, and `results` the same in a few words. If the
+ * verdicts differ, the result is undecided. If all fail, it also has the violations that only a later candidate has, so
+ * that the user learns at once what to accept.
  */
 export function decideOverCandidates<R extends Report>(
   candidates: Candidates,

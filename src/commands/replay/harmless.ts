@@ -44,6 +44,8 @@ function hasOnlyFixes(before: Trace, { system, config, overrides }: Trace): bool
   const changes = ruleChoicesIn(system, before.config)
     .filter(isChanged)
     .map(({ id, path, labels }) => {
+      // The defaults make any change of a rule without labels count as a fix. So does a change between two `older`
+      // values.
       const [was = 0, is = 1] = [before.config, config].map((one) => ranks[labels?.[String(partAt(one, path))] ?? ""])
       return { id, isWorse: is < was, isFix: is > was || is === ranks.older }
     })

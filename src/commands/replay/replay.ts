@@ -66,6 +66,8 @@ function judgeCandidate({ document, trace: loaded }: Candidate, options: ReplayO
   const own = options.checksOwnProperties && !incident?.checksAll ? (system.extension?.properties ?? []) : []
   const asked = [loaded.property, ...own.filter(({ name }) => name !== loaded.property.name)]
   const allowedLosses = partAt(document.data, ["allowedLosses"]) as AllowedLosses | undefined
+  // `withSkippedProperties` makes a property skip the rest of a run after a fault, if the file's `allowedLosses` names
+  // it for that fault.
   const properties = incident?.checksAll ? [] : withSkippedProperties(loaded, allowedLosses, asked)
   const judgements = properties.map((property) => judgeTrace({ ...loaded, property }))
   // An incident that names no property has checked all of them in its run.
@@ -85,6 +87,7 @@ function judgeCandidate({ document, trace: loaded }: Candidate, options: ReplayO
   const asRecorded = options.systems.map((one) => withoutRules(one, addedRules(loaded)))
   const recorded = (): LoadedTrace => loadTrace(document, asRecorded, { ...options, overrides: [] })
   const evidence = { faults: "given", findings, accepted, notes: loaded.notes } as const
+  // This first decision is without doubts. It only tells `weigh` whether some finding fails the replay.
   const failed = decide(evidence)
   const isViolated = failed.verdict === "violated"
   const { outcome, doubts: all } = weigh(loaded, judgement, steps, recorded, isViolated)
@@ -92,6 +95,8 @@ function judgeCandidate({ document, trace: loaded }: Candidate, options: ReplayO
     ({ kind }) => !(options.acceptsSkipped && ["skippedEvent", "unexercisedProperty"].includes(kind)),
   )
   const report = decide({ ...evidence, doubts, otherwise: judgement.kind === "unreached" ? "unreached" : "passed" })
+  // The outcome is `allowed-loss` if no property is violated, and all that was harmed is by design: each finding has a
+  // setting or a fault as its cause, or a passing incident has had a notice or needed an exemption.
   const isAllowed =
     violations.length === 0 &&
     (findings.length > 0
@@ -149,6 +154,7 @@ function weigh(
   const ofSource = doubtClusterSource(trace).map(report)
   if (judgement.kind !== "fixed") return { doubts: ofSource }
   const skipped = incident?.events.find(({ impossible }) => impossible !== null)
+  // An incident begins with the steps that settle its cluster, so nothing has happened if those are all.
   const isIdle = steps.length === (incident?.plan.start.steps.length ?? 0)
   const idle = {
     kind: "noStep",
@@ -157,7 +163,8 @@ function weigh(
   if (incident?.checksAll) {
     if (skipped === undefined)
       return { doubts: [...(isIdle ? [idle] : []), ...doubtIncident(trace, incident).map(report), ...ofSource] }
-    // A change that rules out an event may be what prevents the harm. Without a harm, it only leaves that event unchecked.
+    // An event was skipped. If the file as it was recorded does harm, skipping that event may be what prevents the
+    // harm, which is no reason for doubt. Otherwise the event merely went unchecked.
     if (!isIdle && isHarmful(recorded())) return { outcome: "avoided", doubts: ofSource }
     const says = `event ${skipped.number} (${skipped.event}) was skipped, because ${skipped.impossible}`
     return { outcome: "avoided", doubts: [{ kind: "skippedEvent", says }, ...ofSource] }

@@ -17,7 +17,7 @@ import { formatCount } from "../../support/text.ts"
 import { isUnsettled } from "./aftermath.ts"
 import { isIncident, type Replay } from "./replay.ts"
 
-/** The doubts that are the result, and no objection to it. */
+/** A doubt of these kinds is the result itself, so it becomes the headline. Any other follows the result as an objection. */
 const leadingDoubts = ["guess", "impossibleEvent", "impossibleStep"]
 
 /** The words after the verdict, and the sentences that explain them. */
@@ -63,6 +63,7 @@ function describeOutcome(replay: Replay): readonly string[] {
     happened === undefined
       ? `${formatCount(replay.steps.length, "step")} ran${skipped.length === 0 ? " as recorded" : ""}`
       : `${formatCount(happened, "event")} happened`
+  // Only the outcomes that `warnings` lists are named in parentheses.
   const word = warnings[report.outcome ?? ""] === undefined ? "" : ` (${report.outcome})`
   return [`${ran}, and ${describeHeld(replay)}${word}`, ...skipped, ...warnOfOutcome(replay)]
 }
@@ -182,7 +183,10 @@ function describeEvents(trace: IncidentTrace, { report }: Replay): readonly stri
   ]
 }
 
-/** The properties that say nothing about this run, apart from those whose exemption has its own sentence. */
+/**
+ * Names the properties that the run has exempted, and that therefore say nothing about it. Those of `exemptFromLoss`
+ * and `exemptions` are left out, because they have sentences of their own.
+ */
 function describeUnchecked({ incident, system, config }: IncidentTrace): readonly string[] {
   const { exempt, exemptFromLoss, exemptions, violations } = incident
   const named = [...exemptFromLoss, ...exemptions.map(({ property }) => property)]

@@ -64,7 +64,8 @@ export function findAdvice(whole: ClusterLayout, kind: TopicClass, events: numbe
     const change = changes.find((one) => !losesRecords(one.changed, one.kind, events))
     if (change !== undefined) return buildAdvice(change, true)
   }
-  // A missing address costs nothing to add, so it comes before more brokers.
+  // If a broker lacks the address of a ZooKeeper server, the failures of ZooKeeper come first, because to add an
+  // address costs less than more brokers.
   const rank = (failure: ClusterFailure): number =>
     failure.kind === "zookeeper" && layout.servers.some(({ unknownSeats }) => unknownSeats) ? 0 : 1
   const ordered = [...failures.entries()].sort(([, a], [, b]) => rank(a) - rank(b))
@@ -91,6 +92,8 @@ export function adviseRepair(
   const before = failures.map((failure) => computeRow(layout, kind, failure))
   const after = failures.map((failure) => computeRow(changed, changedKind, failure))
   const brokers = brokersOf(layout).length
+  // `__consumer_offsets` cannot be created until the suggested brokers exist. Until then, a lower replication factor
+  // helps, if it still meets the minimum.
   const hasStopgap =
     !canExist(layout, layout.offsets) &&
     brokersOf(changed).length > brokers &&

@@ -54,6 +54,7 @@ interface Weakness extends Pick<TopicRisk, "cause" | "harm"> {
 function findWeaknesses(layout: ClusterLayout, placement: PartitionPlacement): readonly Weakness[] {
   const racks = racksOf(layout)
   const harmBy = (failure: ClusterFailure): TopicImpact | undefined => {
+    // No failure here leaves a choice of servers, so each has exactly one case.
     const [way] = runFailureCases(layout, placement, failure)
     return way && harmOf(way.outcome)
   }
@@ -62,6 +63,7 @@ function findWeaknesses(layout: ClusterLayout, placement: PartitionPlacement): r
     const harm = harmBy(failure)
     return harm === undefined || harm === now ? [] : [{ cause, harm, position }]
   }
+  // `findEquivalentFollower` maps interchangeable followers to one of them, so that they share a cached run.
   const ofReplicas = placement.copies.flatMap(({ broker }, position) => {
     const { rack = "" } = broker
     const isFirstInRack = placement.copies.findIndex((replica) => replica.broker.rack === rack) === position

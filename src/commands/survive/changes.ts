@@ -72,7 +72,7 @@ export function proposeAddressChanges(layout: ClusterLayout): readonly LayoutCha
 const showsPartitions = ({ topics, offsets }: ClusterLayout): boolean =>
   [...topics, offsets].some(({ partitions }) => partitions !== undefined)
 
-/** A healthy state, if the input shows the current one. */
+/** Proposes to get all brokers running and all replicas in sync, if the input shows the current state of the cluster. */
 export function proposeSyncChanges(layout: ClusterLayout): readonly LayoutChange[] {
   if (isEnsemble(layout) || !(showsPartitions(layout) || layout.servers.some(({ isDown }) => isDown))) return []
   return [{ says: "all brokers running and all replicas in sync", changed: inSync(layout) }]
@@ -97,6 +97,7 @@ const withSettings = (layout: ClusterLayout, settings: Partial<ClusterTopic>): C
   topics: layout.topics.map((topic) => ({ ...topic, ...settings })),
 })
 
+/** The known assignment does not fit another replication factor, so the topics may then be on any brokers. */
 const withReplicationFactor = (layout: ClusterLayout, replicationFactor: number): ClusterLayout =>
   withSettings(layout, { replicationFactor, partitions: undefined })
 
@@ -159,7 +160,10 @@ export function proposeQuorumChanges(
   ]
 }
 
-/** A larger quorum. One with groups is left as it is. */
+/**
+ * A quorum with `count` voters. With `onBrokers`, the controllers are combined nodes, so further brokers become voters.
+ * Undefined for an ensemble with ZooKeeper's hierarchical `groups`, or one that is too large for the model.
+ */
 export function proposeVoters(layout: ClusterLayout, count: number): LayoutChange | undefined {
   const { metadata } = layout
   const voters = votersOf(layout).length

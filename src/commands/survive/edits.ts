@@ -26,6 +26,7 @@ export const findFirstPlace = ({ parts }: Sources): InputLocation | undefined =>
   parts.kafka[0] ?? parts.ensembles[0]?.[0] ?? parts.topics[0] ?? parts.observed[0]
 
 export function listEdits({ layout, sources }: InterpretedCluster, changed: ClusterLayout): readonly SourceEdit[] {
+  // `offsets` fills the place of a missing `transactions`, so that the lists of both layouts match by index.
   const topicsOf = ({ topics, offsets, transactions }: ClusterLayout) => [...topics, offsets, transactions ?? offsets]
   const after = topicsOf(changed)
   const listed = mergeTopics(sources.parts.topics)
@@ -59,7 +60,11 @@ function defaultOf({ name }: ClusterTopic, field: (typeof fields)[number]): stri
   return name === "__consumer_offsets" ? "offsets.topic.replication.factor" : "default.replication.factor"
 }
 
-/** Controllers need the defaults of topics too, because they create the topics and elect their leaders. */
+/**
+ * The edits that give a default a value on each node. Controllers need the defaults of topics too, because they create
+ * the topics and elect their leaders. A setting that is `suppliedBy` an image, a chart or an operator is in no file, so
+ * it must be added. `findAnchor` gives the line at which to add it.
+ */
 function editDefault(sources: Sources, name: string, value: string, topic?: InputLocation): readonly SourceEdit[] {
   const nodes = sources.nodes.filter(({ isBroker }) => isBroker || !/^(offsets|transaction)\./.test(name))
   return nodes.flatMap((node) => {
@@ -76,6 +81,8 @@ function editDefault(sources: Sources, name: string, value: string, topic?: Inpu
 function editServers(sources: Sources, before: ClusterLayout, after: ClusterLayout): readonly SourceEdit[] {
   const { kafka, ensembles } = sources.parts
   const first = findFirstPlace(sources)
+  // `kafka` and `ensembles` have the processes that the files describe, each with its place. `count` is how many of
+  // them run.
   const running = kafka.filter(({ count }) => count > 0)
   const broker = running.find((one) => rolesOf(one).isBroker)
   const settingIn = (find: (process: ConfiguredProcess) => InputLocation | undefined): InputLocation | undefined =>
@@ -85,6 +92,7 @@ function editServers(sources: Sources, before: ClusterLayout, after: ClusterLayo
       ? (ensembles[0]?.[0] ?? settingIn((one) => settingOf(one, "zookeeper.connect")))
       : (settingIn((one) => settingOf(one, "controller.quorum.voters")) ??
         running.find((one) => rolesOf(one).isController))
+  // With `|| undefined`, false and absent count as equal.
   const differs = (key: "isEphemeral" | "rack" | "unknownSeats" | "isDown"): boolean =>
     before.servers.some((server, index) => (server[key] || undefined) !== (after.servers[index]?.[key] || undefined))
   const [brokers, voters] = [brokersOf(after).length, votersOf(after).length]

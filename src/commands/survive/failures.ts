@@ -103,6 +103,8 @@ export const failAnyRacks = (does: RackFault, count: number): ClusterFailure => 
   getsAdvice: count === 1,
   cases({ layout, replicas, down }) {
     const racks = [...racksOf(layout)].filter(([, servers]) => servers.some((one) => !down.includes(one)))
+    // A rack with a replica is a pool of its own. The others are interchangeable if they have as many brokers, and the
+    // same part of the quorum. Several racks are tried in both directions, because the order of failures can matter.
     const pools = groupBy(racks, ([rack, servers]) =>
       replicas.some((replica) => replica.rack === rack)
         ? `of ${rack}`
@@ -133,7 +135,7 @@ export const brokersWithoutClients = (count: number): ClusterFailure => ({
     ),
 })
 
-/** Servers fail, and then come back together with empty disks. Both moments count. */
+/** Servers fail, and then come back together with empty disks. One case ends while they are down, and one after their return. */
 export const failDisks = (count: number): ClusterFailure => ({
   says: formatCount(count, "disk"),
   getsAdvice: count === 1,
@@ -153,13 +155,16 @@ export const rollingRestart: ClusterFailure = {
   cases: (scope) => listRestarts(scope, returnOf),
 }
 
-/** The same, but the next broker stops as soon as the last one runs. */
+/** A rolling restart in which the next broker stops as soon as the last one runs, before that has caught up. */
 export const restartWithoutWaiting: ClusterFailure = {
   says: "  without waiting for the ISR",
   cases: (scope) => listRestarts(scope, lateReturnOf),
 }
 
-/** A broker that lags catches up when it is restarted. So it comes last, which is the worst order. */
+/**
+ * One case for each server: the servers before it have been restarted, and it shuts down. A broker that lags catches up
+ * when it is restarted, so it comes last, which is the worst order. Of each pool of brokers, one stands for all.
+ */
 function listRestarts(
   scope: FailureScope,
   comesBack: (server: LayoutServer) => OutageEvent,
@@ -178,7 +183,10 @@ function listRestarts(
   return cases.length === 0 ? [[]] : cases
 }
 
-/** One failure after another, in every way. */
+/**
+ * One failure after another, in every way. If the second names servers, followers are not interchangeable in the first,
+ * so it gets no placement.
+ */
 export const combineFailures = (says: string, first: ClusterFailure, second: ClusterFailure): ClusterFailure => ({
   says,
   cases: (scope) =>
@@ -220,9 +228,9 @@ function groupIntoPools(
 }
 
 /**
- * The choices of processes that can differ in what they lead to. Replicas fail in the order in which they would lead.
- * It does most harm if the quorum is gone before that, or if the last one loses its disk, so these orders are tried
- * too.
+ * The choices of processes that can differ in what they lead to. Each choice is tried in three orders. In the first,
+ * replicas fail in the order in which they would lead. In the second, voters fail first, so that the quorum is gone
+ * before a leader must be elected. In the third, ephemeral servers fail last, so that the last replica loses its disk.
  */
 function chooseServers(
   scope: FailureScope,

@@ -55,7 +55,7 @@ export function judgeCluster(
   const isSearched = !isNamed && !cluster.doubts.some(({ gap }) => gap === "anything")
   const weak = isSearched ? judgeWeakSettings(cluster, accepted) : { findings: [], doubts: [] }
   const breaches = verdicts.flatMap((verdict) => listBreaches(cluster, verdict, survival))
-  // A breach names the mistakes because of which servers are down.
+  // A breach already names the mistakes because of which servers are down, so those need no finding of their own.
   const named = breaches.length === 0 ? [] : configErrorsOf(cluster.layout)
   const findings = [
     ...cluster.mistakes.filter(({ says }) => !named.includes(says)).map(describeAsFinding),
@@ -150,7 +150,9 @@ function explainLoss(
   const ofDisks = beyondGuarantee(isEnsemble(layout) ? "serverDiskLosses" : "lostDisks")
   const otherwise = isEphemeral ? weakSetting("ephemeralStorage") : failure.losesDisk ? ofDisks : unexplained
   if (isEnsemble(layout)) return [{ cause: otherwise, topics }]
-  // Where the failure loses a record although all replicas were in sync, a higher minimum would not help.
+  // A topic that loses a record even with all replicas in sync would gain nothing from a higher minimum, so another
+  // weak setting must be its cause. Any other topic loses it only because of `minIsrOne`. With `losesDisk: false`, the
+  // check leaves out the moments in which the leader has the only copy.
   const inSync = checkRequirement(layout, requires, { ...failure, losesDisk: false })
   const lostInSync = new Set(inSync.breaches.find(({ what }) => what === "records")?.topics)
   const weak = findWeakLosses(layout).filter(({ kind }) => failure.losesDisk || kind === "failures")
@@ -162,7 +164,7 @@ function explainLoss(
   }))
 }
 
-/** The gaps about the settings of topics. */
+/** Whether a gap is about the settings of topics. A gap with a dot is the name of one setting, such as `min.insync.replicas`. */
 const isAboutSettings = (gap: InputGap): boolean => /\.|^(settings|unset|topic |lowest minimum)/.test(gap)
 
 /**
@@ -198,7 +200,8 @@ function judgeWeakSettings(
       timeline,
     }
   })
-  // Fewer than a quorum of voters lose records only if their failures overlap, which `check` searches for.
+  // If fewer than a quorum of voters are ephemeral, records are lost only if their failures overlap, which only `check`
+  // searches for. So the finding has no timeline.
   const forgetful = votersOf(layout).filter(({ isEphemeral }) => isEphemeral)
   if (
     forgetful.length > 0 &&

@@ -23,6 +23,8 @@ export function locateFix(
     cause.kind === "weak-setting" ? strengthen(layout, cause.loss, topics) : repair(layout, verdicts, requires)
   const edits = changed === undefined ? [] : listEdits(cluster, changed)
   if (edits.length > 0) return edits
+  // Without a line to change, the fix is shown at the line with Kafka's version, or for a requirement at the first line
+  // of the cluster.
   const version = requires === undefined ? sources.parts.kafka.find((one) => one.version)?.version : undefined
   const says = fix?.replace(/^./, (first) => first.toLowerCase()) ?? "no change of up to five servers repairs this"
   return editAt(version ?? findFirstPlace(sources), says)
@@ -32,12 +34,16 @@ function repair(layout: ClusterLayout, verdicts: readonly RequirementVerdict[], 
   const failed = verdicts.filter(({ broken }) => broken !== null)
   const own = failed.filter((one) => one.requires === requires)
   if (own.length === 0) return undefined
-  // What stops before anything fails has one cause. A separate fix for each requirement could undo that of another.
+  // If a topic cannot be created, that one cause fails all requirements. They are then repaired together, because a
+  // separate fix for each could undo that of another.
   const isShared = listCheckedTopics(layout).some((one) => !canExist(layout, one))
   return findRepair(layout, isShared ? failed : own, verdicts)?.changed
 }
 
-/** Two replicas in sync need three in all, or else one broker's failure stops the writes. */
+/**
+ * The layout without a weak setting. A minimum of two in-sync replicas needs three replicas in all, or else one
+ * broker's failure stops the writes.
+ */
 function strengthen(layout: ClusterLayout, loss: string, labels: readonly string[]): ClusterLayout | undefined {
   if (loss === "ephemeralStorage") return proposeStorageChanges(layout)[0]?.changed
   const harmed = new Set(listCheckedTopics(layout).filter(({ name }) => labels.includes(name ?? defaultTopics)))

@@ -52,6 +52,7 @@ export function searchLosses(
     const known = new Set(losing.flatMap(({ topics }) => topics))
     const lengths = losing.flatMap((one) => (one.isPresent ? (one[kind]?.length ?? []) : []))
     if (start.topics.some((topic) => !known.has(topic))) return events
+    // These two kinds have one fixed timeline, so any number above 0 only means that it is tried.
     if (kind === "power" || kind === "acks1") return start.isPresent && lengths.length === 0 ? 1 : 0
     return start.isPresent ? Math.min(events + 1, ...lengths) - 1 : 0
   }
@@ -103,6 +104,8 @@ export function listStarts(given: ClusterLayout, kind: TopicClass): readonly Sta
     healthy,
     topics.length === 0 ? [] : [{ ...kind.settings, replicationFactor, name: null }],
   )
+  // A healthy partition starts without a record, so that its timeline shows the write. Any other needs events that
+  // rebuild its present state.
   const present = groupPartitions(now, topics).map(({ example, members }) => ({
     run: (isHealthy(example) && !now.servers.some(({ isDown, seat }) => isDown && seat)
       ? startEmptyRun

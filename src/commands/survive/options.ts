@@ -18,7 +18,10 @@ export interface SurviveOptions extends ClusterOverrides {
   readonly composeProfiles?: readonly string[] | undefined
   /** The failures that must be survived, in place of the default checks: `any broker`, `a rack and a disk`. */
   readonly require?: readonly string[] | undefined
-  /** The losses that do not fail the check, such as `{ minIsrOne: ["affected"] }`. */
+  /**
+   * The losses that do not fail the check, such as `{ minIsrOne: ["affected"] }`. `affected` accepts what that setting
+   * or fault has cost.
+   */
   readonly allowedLosses?: Readonly<Record<string, readonly "affected"[]>> | undefined
   /** The ids of the known bugs that do not fail the check, or `release` for all bugs of the cluster's release. */
   readonly knownBugs?: readonly string[] | "release" | undefined
@@ -47,7 +50,10 @@ export const optionLimits = {
   events: 8,
 } as const
 
-/** An error message would quote the value, so `clientProperties` is left to its reader. */
+/**
+ * `clientProperties` is not validated here but by its reader, because an error message would quote its value, which may
+ * have a password.
+ */
 export const checkLiveOptions = (options: LiveOptions): void =>
   checkOptions(options, {
     clientProperties: z.unknown(),

@@ -86,6 +86,7 @@ export function placementOf(
     if (id === leader || (isr.includes(id) && (leader === null || !broker.isDown))) return { broker, state: "inSync" }
     return { broker, state: elr.includes(id) ? "eligible" : "behind" }
   })
+  // The order is the leader, the ISR, and then the others. `elr` lists the eligible leader replicas (KIP-966).
   const rank = ({ broker, state }: PlacedReplica): number =>
     broker.id === leader ? 0 : { inSync: 1, behind: 2, eligible: 3 }[state]
   const sorted = copies.sort((a, b) => rank(a) - rank(b)).slice(0, modelSizeMax)

@@ -30,6 +30,8 @@ const safeMinIsr = 2
  */
 export function proposeRemedies(harmed: ReadonlySet<string>, losesDisk: boolean): readonly Remedy[] {
   const isHarmed = ({ name }: ClusterTopic): boolean => harmed.has(name ?? defaultTopics)
+  // The applications' topics (`undefined`) and each internal topic have remedies of their own, because they have
+  // settings of their own.
   const scopes = [undefined, "__consumer_offsets", "__transaction_state"].map((name) => ({
     suffix: name === undefined ? "" : ` for ${name}`,
     has: (topic: ClusterTopic) => isHarmed(topic) && (name === undefined ? !isInternal(topic) : topic.name === name),
@@ -69,6 +71,7 @@ interface TopicScope {
 const isInternal = ({ name }: ClusterTopic): boolean => name === "__consumer_offsets" || name === "__transaction_state"
 
 function addVoters(layout: ClusterLayout, size: number): LayoutChange | undefined {
+  // An even number of voters tolerates no more failures than the odd one below it.
   const odd = size % 2 === 1 ? size : size - 1
   return odd > votersOf(layout).length ? proposeVoters(layout, odd) : undefined
 }

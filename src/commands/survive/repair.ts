@@ -75,6 +75,7 @@ function searchPlans(
   sizes: readonly number[],
   requirements: Requirements,
 ): LayoutChange | undefined {
+  // Plans are cached by their description. The empty one changes nothing, and so cannot be enough.
   const known = new Map<string, boolean>([["", false]])
   const isEnough = (plan: RepairPlan): boolean => {
     const { says, changed } = applyPlan(layout, plan)

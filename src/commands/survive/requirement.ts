@@ -68,6 +68,7 @@ export function checkRequirement(layout: ClusterLayout, requires: string, failur
         groups.flatMap(({ ways }) => ways),
       )
     const topics = new Set(what === "records" ? all : needs[what])
+    // Groups and transactions work as long as their internal topics accept writes.
     const isBroken = ({ outcome }: FailureCase): boolean =>
       !(what === "records" ? outcome.keepsRecords : outcome.writes)
     const harmed = groups
@@ -75,7 +76,8 @@ export function checkRequirement(layout: ClusterLayout, requires: string, failur
       .map((group) => ({ ...group, members: group.members.filter(({ topic }) => topics.has(topic)) }))
       .filter(({ members }) => members.length > 0)
     const missing = what === "records" ? [] : [...topics].filter((topic) => !canExist(layout, topic))
-    // The cases begin with the present ISR. A disk can also be lost while the leader has the only copy.
+    // The cases begin with the present ISR. But with min.insync.replicas=1, a disk can also be lost later, while the
+    // leader has the only copy. Such topics are `exposed`.
     const alone = what === "records" && failure.losesDisk ? findWeakLosses(layout).filter(isOfMinimum) : []
     const labels = new Set(alone.flatMap((loss) => loss.topics))
     const exposed = all.filter(({ name }) => labels.has(name ?? defaultTopics))

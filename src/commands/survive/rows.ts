@@ -35,7 +35,7 @@ export interface FailureOutcome extends PartitionOutcome {
   readonly newTopicsRefuseWrites?: true
   /** Whether every partition of `__consumer_offsets` accepts writes. */
   readonly groups: boolean
-  /** The same for `__transaction_state`. Null before Kafka 0.11, which has no transactions. */
+  /** Whether every partition of `__transaction_state` accepts writes. Null before Kafka 0.11, which has no transactions. */
   readonly transactions: boolean | null
 }
 
@@ -61,7 +61,10 @@ export function listFailures(layout: ClusterLayout): readonly ClusterFailure[] {
   ]
 }
 
-/** The most voters that may fail, one more, and then also a broker. The rows of brokers cover combined nodes. */
+/**
+ * Up to three rows: the most voters that may fail, one more than that, and the latter followed by a broker. There are
+ * none if all voters are combined nodes, which the rows of brokers cover.
+ */
 function quorumFailures(layout: ClusterLayout): readonly ClusterFailure[] {
   const voters = votersOf(layout)
   const kind = voters.find((voter) => voter.kind !== "broker")?.kind
@@ -137,6 +140,7 @@ export function sharedGroupsOf(layout: ClusterLayout, topics: readonly ClusterTo
     layout,
     () => new Map<readonly ClusterTopic[] | ClusterTopic, readonly PartitionGroup[]>(),
   )
+  // A single topic is its own key, because callers make a new list for it each time.
   return cached(known, topics.length === 1 ? (topics[0] ?? topics) : topics, () => groupPartitions(layout, topics))
 }
 

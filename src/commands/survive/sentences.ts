@@ -7,7 +7,7 @@ import { formatCount, formatNumber, truncateLine } from "../../support/text.ts"
 import type { LossKind } from "./losses.ts"
 import type { RequirementViolation, RequirementViolationKind } from "./requirement.ts"
 
-/** A few names out of many. No topic has a longer name than 249 characters. */
+/** A few names out of many. A name is cut at 249 characters, which is the most that Kafka allows for a topic. */
 export const formatNames = (names: readonly string[], limit = 3): string =>
   joinTruncated(
     names.map((name) => truncateLine(name, 249)),
@@ -55,7 +55,7 @@ function describeBreach(
   return `${describeHarm(what, layout)}${of}${where}${isBrokenAlready ? ", even before anything fails" : ""}`
 }
 
-/** It names up to `limit` topics. */
+/** Says how a requirement is violated. It names up to `limit` topics. */
 export function describeUnmet(
   requires: string,
   breaches: readonly RequirementViolation[],

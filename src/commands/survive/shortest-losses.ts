@@ -60,6 +60,7 @@ export function findShortestLosses(
     nodes = nodes.flatMap((node) =>
       (isSymmetric ? dropSymmetric(node.run, outageEvents) : outageEvents).flatMap((outageEvent) => {
         const kind = node.hasLostDisk || outageEvent.losesDisk ? "withoutDisk" : "withDisks"
+        // A timeline with intact disks can still lose one later, so the limit for `withoutDisk` applies to both kinds.
         const left = Math.max(limits[kind], limits.withoutDisk) - length
         if (
           left < (isOrderly ? countOutageEventsNeeded(node.run, outageEvent) : 0) ||
@@ -75,6 +76,7 @@ export function findShortestLosses(
         }
         if (!hasLost(run)) return left > 0 && isNew(known, computeStateKey(reached, isSymmetric)) ? reached : []
         if (length <= limits[kind]) found = { ...found, [kind]: run.timeline }
+        // The first loss of a kind is a shortest one, so no further one is wanted.
         limits[kind] = 0
         return []
       }),
@@ -89,7 +91,8 @@ export function findShortestLosses(
 function countOutageEventsNeeded(run: PartitionRun, { does, servers }: OutageEvent): number {
   const { driver, driverState, placement } = run
   const failing = does === "fail" ? modelIds(run, servers) : []
-  // Without a quorum, a broker can come back empty and still be in the ISR, and nobody joins it.
+  // Only the members of the ISR that have the record count, because without a quorum a broker can come back empty and
+  // still be in the ISR. Nobody joins the ISR then either, so a return adds a member only if no replica is a voter.
   const record = acknowledgedRecords(driverState).at(-1)
   const holders = record === undefined ? driver.brokers : holdersOf(driver, driverState.state, record)
   const inSync =
@@ -140,8 +143,8 @@ function computeStateKey({ run, hasWritten, hasLostDisk }: Node, isSymmetric: bo
 }
 
 /**
- * The same for each replica. Numbers that only rise, such as transaction ids, are left out, and epochs are replaced by
- * their rank.
+ * The key of each replica's state. Numbers that only rise, such as transaction ids, are left out, and epochs are
+ * replaced by their rank, so that states which continue alike get the same key.
  */
 function computeReplicaKeys({
   driver,

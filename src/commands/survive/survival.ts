@@ -107,7 +107,10 @@ export function analyzeCluster(cluster: InterpretedCluster, { events, requires }
   }
 }
 
-/** A weak setting can need more events than the search tries. */
+/**
+ * Adds the fixed timelines of the weak settings to the result of the search, because they can need more events than the
+ * search tries.
+ */
 function withWeakLosses(loss: LossResult, layout: ClusterLayout): LossResult {
   const weak = findWeakLosses(layout).filter(({ kind }) => kind === loss.kind)
   const topics = [...new Set([loss, ...weak].flatMap((one) => one.topics))]

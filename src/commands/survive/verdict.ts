@@ -22,9 +22,9 @@ export function decideRequirement(
   const [ofOutages, ofLosses] = usual.isMet ? (["worst", "weakest"] as const) : (["best", "safest"] as const)
   const extremes = failure.losesDisk ? [ofOutages, ofLosses] : [ofOutages]
   const known = new Map<string, boolean>()
-  // Whether these gaps can change the verdict. The gap `anything` always can. An `unseen` part of the cluster, or
-  // servers that may not form one quorum (`unity of voters`), always prevent a ✓. Otherwise the requirement is checked
-  // again on the best or the worst cluster that the gaps allow.
+  // Whether these gaps can change the verdict. The gap `anything` always can. Three gaps always prevent a ✓: an
+  // `unseen` part of the cluster, servers that may not `start`, and servers that may not form one quorum (`unity of
+  // voters`). Otherwise the requirement is checked again on the best or the worst cluster that the gaps allow.
   const changes = (gaps: readonly InputGap[]): boolean =>
     cached(known, gaps.join(), () => {
       if (gaps.includes("anything") || (usual.isMet && gaps.some(preventsPass))) return true
@@ -38,7 +38,8 @@ export function decideRequirement(
       })
     })
   const all = [...new Set(doubts.map(({ gap }) => gap))]
-  // The reach of the voters is also tried alone, because assuming another number of voters would hide that gap.
+  // Whether the voters reach each other (`reach of voters`) is also tried alone, because assuming another number of
+  // voters would hide that gap.
   if (!changes(all) && !changes(all.filter((gap) => gap === "reach of voters"))) return usual
   // A gap is named if it changes the verdict alone, or if the others do not change it without that gap.
   const decisive = doubts.filter(({ gap }) => changes([gap]) || !changes(all.filter((other) => other !== gap)))

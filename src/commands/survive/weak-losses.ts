@@ -18,7 +18,10 @@ import type { SurvivalEvent } from "./runs/timeline-event.ts"
 
 type Replicas = readonly LayoutServer[]
 
-/** How followers leave the ISR, unless they have left it already. If they are voters too, only the last way keeps the quorum. */
+/**
+ * Three ways to get followers out of the ISR: they are out already, they fail, or each fails and returns without
+ * catching up. If they are voters too, only the last way keeps the quorum.
+ */
 const departures: readonly ((followers: Replicas) => readonly OutageEvent[])[] = [
   () => [],
   (followers) => followers.map(failureOf),

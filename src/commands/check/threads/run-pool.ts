@@ -65,7 +65,8 @@ function startThreads(
 }
 
 /**
- * Jobs that a thread holds. It gets new ones only between the jobs of the first thread, and must not run dry meanwhile.
+ * The most jobs that another thread holds. It gets new ones only between the jobs of the first thread, so it needs one
+ * in reserve.
  */
 const queuedMax = 2
 

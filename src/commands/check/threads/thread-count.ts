@@ -3,7 +3,10 @@ import type { CheckHost } from "../host.ts"
 import type { CheckOptions } from "../options.ts"
 import { workersMax } from "./jobs.ts"
 
-/** Seconds. Each thread loads and warms up by itself, which pays only in a long check with enough work left. */
+/**
+ * Each thread loads and warms up on its own. That pays only if the `whole` check takes so many seconds, of which so
+ * many are `left`.
+ */
 const paysFrom = { whole: 10, left: 4 } as const
 /** Seconds over which the speed is measured. The first period does not count, because the code is still cold. */
 const period = 0.75
@@ -22,6 +25,7 @@ export function newThreadCount(
   if (workers !== undefined) return () => workers
   const start = host.now()
   let last = { time: start, made: 0 }
+  // The caller asks again and again, with the runs or jobs that are done and those that remain.
   return ({ made, left }) => {
     const time = host.now()
     if (made === 0) last = { time, made }

@@ -7,6 +7,8 @@ import type { IncidentFile } from "../runs/timeline-event.ts"
 
 export function toEnsembleIncident(layout: ClusterLayout, outageEvents: readonly OutageEvent[]): IncidentFile {
   const voters = votersOf(layout)
+  // What remains is how the servers vote, such as their groups and weights. `servers: 0` only lets the type of a KRaft
+  // quorum, which cannot occur here, have that key.
   const { kind: _, servers: __, ...votes } = { servers: 0, ...layout.metadata }
   const down = new Set<LayoutServer>()
   const start = ({ seat, isEphemeral }: LayoutServer, losesDisk = isEphemeral): string =>
@@ -19,6 +21,7 @@ export function toEnsembleIncident(layout: ClusterLayout, outageEvents: readonly
     for (const one of servers) down.add(one)
     return servers.map(({ seat }) => `crash ${seat}`)
   }
+  // An event calls a server by its seat. `toItems` makes one list of the events that happen together.
   const before = voters.flatMap(({ isDown, seat }) => (isDown ? `crash ${seat}` : []))
   const hasRacks = outageEvents.some(({ does }) => does === "cutOff")
   const profile = layout.profiles?.zookeeper

@@ -29,6 +29,8 @@ export function listEnsembleFailures(layout: ClusterLayout): readonly ClusterFai
   const stops = (failure: ClusterFailure): boolean => !computeEnsembleRow(layout, failure).outcome.writes
   if (stops(noFailure)) return [noFailure]
   const crashes = upTo(votersOf(layout).length).map((count) => failAny("zookeeper", count))
+  // The first crash count that stops the writes is one more than the ensemble tolerates, so its index is the tolerated
+  // number.
   const tolerated = crashes.findIndex(stops)
   return [
     ...crashes.slice(0, tolerated + 1),

@@ -71,6 +71,8 @@ const starts = new WeakMap<ClusterLayout, Run>()
 function startRun({ metadata, servers }: ClusterLayout): Run {
   invariant(metadata.kind === "zookeeper", "an ensemble has no controllers")
   const { kind: _, servers: voters, ...votes } = metadata
+  // `atomic` is the coarsest grain. With `anyQuorum`, any quorum can elect a leader without waiting for the others, so
+  // that servers with empty disks can win.
   const config = zooKeeperConfig.parse({
     servers: voters,
     zookeeper: { ...votes, grain: "atomic", electors: "anyQuorum" },

@@ -16,6 +16,7 @@ import { computeEnsembleRow, listEnsembleFailures } from "./rows.ts"
 
 /** The result has the same form as that of a Kafka cluster, with empty lists for topics. */
 export function analyzeEnsemble(ensemble: InterpretedCluster, { events, requires }: SurvivalQuery): Survival {
+  // An ensemble has no topics, so it gets the placeholder `noReplicas` wherever replication settings are needed.
   const { layout } = ensemble
   const failures = listEnsembleFailures(layout)
   const rows = failures.map((failure) => computeEnsembleRow(layout, failure))

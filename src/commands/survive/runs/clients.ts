@@ -18,6 +18,7 @@ export function write(driver: ClusterDriver, driverState: DriverState): WriteAtt
   if (sent === undefined) return { driverState, isAcknowledged: false }
   const after = settle(driver, sent)
   const { history, counters } = after.state
+  // Records are numbered as they are sent, so the counter has the number of this one.
   const isAcknowledged = history.acknowledged[partition]?.some(({ value }) => value === counters.records) === true
   return { driverState: after, isAcknowledged }
 }

@@ -37,6 +37,10 @@ type Effect = (
 /** How followers get records. */
 const replicationActions = ["HandleFetch", "HandleFetchResponse", "RetryFetch"]
 
+/**
+ * Tells the model what an event does to the KRaft quorum. With `inside`, the quorum goes on behind the cut, which
+ * `cutOff` handles.
+ */
 const quorumAfter = (
   driver: ClusterDriver,
   driverState: DriverState,
@@ -54,10 +58,11 @@ function comeBack(
     restartBrokers(driver, driverState, event.emptied, "withoutDisk"),
     event.brokers,
   )
+  // This also lets the slow timers fire: the periodic elections of the controller, and the metadata refresh of clients.
   return settleWithClients(driver, { ...quorumAfter(driver, started, event), lagging })
 }
 
-/** With acks=1 the leader alone acknowledges a record. No follower has copied it yet. */
+/** Sends a record with acks=1, and holds back replication until the leader has acknowledged it. So no follower has it yet. */
 function writeToLeader(driver: ClusterDriver, driverState: DriverState): DriverState | undefined {
   const sent = applyEvent(driver, driverState, "Produce", { partition, acks: "1" })
   const isAnswered = ({ clients }: DataPlane): boolean => clients[clientProcess(1)]?.pipeline.requests.length === 0
@@ -132,6 +137,7 @@ const effects = {
 
   /** All brokers stop at once, before their disks have the last record, because Kafka leaves flushing to the OS. */
   losePower(driver, driverState, { brokers, emptied }) {
+    // Ephemeral brokers come back with an empty disk, and the others without the unflushed tail of their log.
     const off = restartBrokers(driver, crash(driver, driverState, brokers), emptied, "withoutDisk")
     return settle(driver, restartBrokers(driver, off, brokers, "withoutTail"))
   },

@@ -47,6 +47,7 @@ export function toIncident({ layout, replicas, placement, events, down }: Run): 
   }
   const onBrokers = (word: string, servers: readonly LayoutServer[]): readonly string[] =>
     servers.filter((one) => replicas.includes(one)).map((one) => `${word} ${numberOf(one)}`)
+  // The brokers whose replication is held back by the event `hold`, until `release` or `heal`.
   const held = new Set<LayoutServer>()
   function translate({ does, servers, losesDisk }: OutageEvent): readonly string[] {
     switch (does) {
@@ -83,7 +84,8 @@ export function toIncident({ layout, replicas, placement, events, down }: Run): 
     (one.unknownSeats ?? []).map((seat) => [`block ${numberOf(one)} zk${seat}`, `block zk${seat} ${numberOf(one)}`]),
   )
   for (const [index, event] of events.entries()) {
-    // The next event comes before a follower has fetched that record.
+    // After `writeEarly`, the next event must come before a follower has fetched that record. So both go into one list,
+    // within which the cluster does not settle.
     if (events[index - 1]?.does === "writeEarly") items.at(-1)?.push(...translate(event))
     else items.push([...translate(event)])
   }

@@ -40,7 +40,7 @@ export function getDriver(settings: PartitionModelConfig): ClusterDriver {
   return cached(drivers, key, () => createDriver(settings))
 }
 
-/** The same with a list of what may happen, and how often. */
+/** Builds the model of one partition without the cache. `allowed` has its budgets, and by default anything may happen. */
 export function createDriver(
   settings: PartitionModelConfig,
   allowed?: Readonly<Record<string, number>>,
@@ -54,6 +54,8 @@ export function createDriver(
     uncleanElection: uncleanElection ? "on" : "off",
     topics: { orders: { ...topic, startIndex: 0 }, [newTopic]: { ...topic, exists: false } },
   }
+  // `startIndex: 0` above makes broker 1 the leader. With `inFlight: "kept"`, a network partition delays the messages
+  // in flight and does not drop them. `withReleaseRules` below gives the model the rules of the cluster's releases.
   const common = { kafka, start: "settled", inFlight: "kept" }
   if (metadata.kind === "kraft") {
     const ofKraft = { ...noKraftBudgets, ...(allowed ?? { ...anything, controllerFailovers: plenty }) }

@@ -75,6 +75,7 @@ export function startEmptyRun(
   })
   const replicas = copies.map(({ broker }) => broker)
   let driverState = driver.atRest
+  // A broker can lack the address of a ZooKeeper server only if the model has the whole ensemble.
   if (metadata === layout.metadata) {
     for (const [index, { unknownSeats: servers }] of replicas.entries()) {
       if (servers === undefined) continue
@@ -121,7 +122,10 @@ export function startCurrentRun(
     ? { does: "comeBackLate", brokers: ids(({ state, broker }) => state !== "inSync" && !broker.isDown) }
     : { does: "fail", brokers: ids(({ state }) => state === "inSync") }
   const down = layout.servers.filter(({ isDown }) => isDown)
+  // As a change of the quorum, `none` means that nothing changes.
   const quorum = locateQuorum({ ...run, down }) === "none" ? "lost" : "none"
+  // If acks=all is rejected even in the healthy partition, the first record is written with acks=1, so that reads can
+  // be probed.
   const first = runEvent(driver, run.driverState, { does: "write" }) === undefined ? "writeUnguaranteed" : "write"
   const events: readonly PartitionEvent[] = [{ does: first }, ...leaving, last]
   let { driverState } = run
@@ -160,6 +164,7 @@ export const modelIds = ({ replicas }: PartitionRun, servers: readonly LayoutSer
 export const losesMetadata = ({ layout, down, blank }: PartitionRun): boolean =>
   isQuorumIn(layout, new Set([...blank, ...down.filter(({ isEphemeral }) => isEphemeral)]))
 
+/** Whether empty voters can win an election although some voter still has the metadata, so that only some timings lose it. */
 const isRaceForMetadata = (run: PartitionRun): boolean =>
   losesMetadata(run) &&
   votersOf(run.layout).some((one) => !run.blank.includes(one) && !(one.isEphemeral && run.down.includes(one)))
@@ -215,7 +220,11 @@ function describeQuorum(run: PartitionRun): QuorumText {
   return { isLost, says: run.driver.hasZooKeeper ? "" : gone }
 }
 
-/** ZooKeeper's servers are processes of the model. It has all controllers as one process, so they are counted here. */
+/**
+ * What an event does to the KRaft quorum. The model has all controllers as one process, so they are counted here. The
+ * failure of any voter is a failover, because the active controller is the worst one to lose. ZooKeeper's servers are
+ * processes of the model, and need no such help.
+ */
 function quorumChange(
   before: PartitionRun,
   now: PartitionRun,

@@ -102,6 +102,7 @@ export function createTimelineEvent(
           : { ...drawn, after: { ...drawn.after, lost: `r${lost}, because the leader lacks it` } }
       return withQuorumText(renumber(marked, realId, brokerWords), ...describeQuorum())
     },
+    // With `remembersAcks1`, a replay can report the loss of a record that was acknowledged with acks=1.
     retrace: () => ({
       system: driver.hasZooKeeper ? "cluster" : "kraft",
       config: withValue(driver.config, ["kafka", "remembersAcks1"], true),
@@ -169,6 +170,8 @@ export function drawEvent<S extends object>(
       return drawStep(model, [was, state], step, where)
     })
   })
+  // A minor step has only delivered or prepared something. A `summary` has the facts about a state that a diagram
+  // shows, by column.
   const major = steps.filter(({ isMinor, step }) => !isMinor && !standsForQuorum(step))
   const summary = (state: S): Summary => model.story?.summary(state, where) ?? {}
   return {

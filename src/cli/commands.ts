@@ -1,4 +1,5 @@
-// The commands of the core. The main thread reads it too, so it imports the code of a command only on demand.
+// The commands of the core, which is the program without the commands of `tools/`. The main thread reads this table
+// too, so it imports the code of a command only on demand.
 import type { CommandContext } from "./context.ts"
 import type { ExitCode } from "./exit.ts"
 
@@ -32,7 +33,7 @@ export interface Command {
   readonly compiler?: "late" | "unchanged"
   /** It reads standard input as a console, or as the file `-`. */
   readonly input?: "console" | "file"
-  /** `--workers` are threads of a search, which can start early. */
+  /** Its `--workers` are threads of a search, so the main thread starts them at once, while the command is still loading. */
   readonly searches?: true
   /** It ends with the program that started it, such as npm. */
   readonly followsLauncher?: true
@@ -54,7 +55,8 @@ export const coreTable = {
   },
   merge: {
     load: async () => (await import("./merge/command.ts")).merge,
-    // All systems, and with them the code of events.
+    // A function that finds no name loads all systems. Unlike the default, it also loads the code of incidents, which
+    // `merge` needs.
     systems: async () => undefined,
     searches: true,
     pointsToHelp: true,

@@ -7,7 +7,7 @@ import type * as gate from "./survive/gate.ts"
 /** A famous bug for the demo: a scenario under the rule that had it, and under the current one. */
 export interface Demonstration {
   readonly scenario: string
-  /** What is set for each. */
+  /** The arguments of `--set` for the rule that had the bug, and for the current one. */
   readonly former: string
   readonly current: string
   /** What is checked, in a few words. */
@@ -27,11 +27,14 @@ export interface CommandContext {
   readonly incidents?: Incidents | undefined
   /** Present if the command takes the files of a real cluster, and its input names no model. */
   readonly deployment?: typeof deployment | undefined
-  /** Loaded together with `deployment`. */
+  /**
+   * The verdict of `survive`, with which `check` begins on the files of a cluster. It is loaded only for `check`,
+   * together with `deployment`.
+   */
   readonly gate?: typeof gate | undefined
   /** The folder that `spec/` is in. */
   readonly root: string
-  /** Replaces that of KIP-101. */
+  /** Another bug for the demo to show, instead of KIP-101. */
   readonly demonstration?: Demonstration
   /** Prints a help text, and gives the exit code of that. */
   readonly help: (text: string) => number

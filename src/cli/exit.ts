@@ -14,6 +14,7 @@ export const exitCodes = {
   unreached: 3,
 } as const satisfies Record<Verdict, number>
 
+// The codes from 64 to 74 follow sysexits.h. After a signal, the code is 128 plus its number, as in a shell.
 const exitUsage = 64
 const exitBadSpec = 65
 const exitUnreachable = 69

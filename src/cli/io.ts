@@ -40,6 +40,8 @@ export function createStyles({ hasColour, seal = "" }: Pick<Io, "hasColour" | "s
 /** Wraps an `Io` so that it escapes control characters, except line breaks, tabs and our own colours. */
 export function escapeOutput(io: Io): Io {
   const seal = [1, 2, 3].map(() => `;${Math.floor(Math.random() * 10_000)}`).join("")
+  // Escaping turns every ESC into the text `\u001b`. This pattern finds those of our own colour codes by their seal, so
+  // that `clean` can restore them.
   const own = new RegExp(String.raw`\\u001b(\[\d+)${seal}m`, "g")
   const clean = (text: string): string =>
     text.replaceAll(/[^\n\t]+/g, escapeControlCharacters).replaceAll(own, "\u001b$1m")

@@ -31,6 +31,7 @@ export function main(
   const [name = ""] = argv
   const command = commands.get(name)
   rememberSecrets([...findSecretsInWords(argv).flat(), ...findInheritedSecrets()])
+  // `withOutputs` turns the exit code 0 into 74 if a file that the user has asked for could not be written.
   return withOutputs(filterOutput(io, maskOutput), (io) =>
     runCommand(argv, io, command && { ...command, name }, (help) =>
       dispatch(argv, { commands, run }, { ...parts, io, root, help }),

@@ -22,6 +22,8 @@ async function loadAndRun(commands: Commands, argv: readonly string[], io: Io): 
     typeof needed === "function" && drivenModelNames.some((name) => systems.some((one) => one.name === name))
   const incidents = isDriven ? await import("../incidents/index.ts") : undefined
   const deployment = isDriven && model === undefined ? await import("../deployment/index.ts") : undefined
+  // All code is loaded, so V8's compiler can be tuned. Its cache is saved first, because V8 rejects code that was saved
+  // with other flags.
   flushCompileCache()
   if (command?.compiler !== "unchanged") compileQuickly()
   if (command?.compiler === "late") compileLate()
@@ -30,11 +32,12 @@ async function loadAndRun(commands: Commands, argv: readonly string[], io: Io): 
 }
 
 export async function runThread(commands: Commands): Promise<void> {
+  // Node's switch for its compile cache also turns off our cache of parsed YAML.
   if (!process.env.NODE_DISABLE_COMPILE_CACHE) enableParseCache()
   // Only the thread of a command is started with `workerData`.
   if (!workerData) return (await import("./search-thread.ts")).awaitTasks()
   enableCompileCache()
   await work((argv, io) => loadAndRun(commands, argv, io))
-  // This ends only the thread.
+  // In a worker, `process.exit` ends only that thread. An open connection or input could otherwise keep it alive.
   if (commands.get(nameCommand((workerData as WorkerInput).argv))?.endsThread) process.exit()
 }

@@ -26,6 +26,8 @@ async function loadSystem({ system: wanted, module }: SystemReference): Promise<
   const { extension = {} } = module === undefined ? {} : await loadModule(module.file)
   if (extension.source?.digest !== module?.digest)
     throw new QuorateError("FILE", `${module?.file}: it changed during the check`)
+  // The threads share `differenceFlags`, in which any of them notes that a replaced rule has differed from its
+  // original.
   const extended = extendSystems(await loadSystems(wanted), { ...extension, differenceFlags: module?.differenceFlags })
   const system = extended.find(({ name }) => name === wanted)
   invariant(system, `there is no model ${wanted}`)
@@ -35,6 +37,7 @@ async function loadSystem({ system: wanted, module }: SystemReference): Promise<
 async function doTask(task: SearchTask | RunsTask): Promise<void> {
   const system = await loadSystem(task)
   if ("plan" in task) {
+    // For this strategy, the port `tallies` carries both the jobs and their results.
     doJobs({ ...task.plan, system }, task.tallies)
     return
   }
@@ -42,6 +45,8 @@ async function doTask(task: SearchTask | RunsTask): Promise<void> {
   // gives the configuration that also tracks what notices need.
   const { config } = task
   const model = system.model("runs" in task && task.isWatched ? system.watched?.(config) : config)
+  // `withConditionalForms` gives the listed properties their conditional form, and `withAllowedLosses` adds the
+  // exemptions of the scenario. `withDemandedSituations` makes the runs count the situations of the named properties.
   const allProperties = [...withConditionalForms(system, config, task.conditional ?? []), noDeadlockIn(model)]
   const named = task.properties.flatMap((wanted) => allProperties.filter(({ name }) => name === wanted))
   const properties = withAllowedLosses(system, model, named, task.allowedLosses ?? {})

@@ -31,7 +31,8 @@ const contentOf = (entry: CatalogueEntry): object =>
 
 /** Fails with USAGE for an unknown id. */
 export function answerWords(catalogue: BugCatalogue, words: readonly string[]): Answer {
-  // A name such as "duplicates" or "disk" is a symptom too, and in a sentence it is only that.
+  // An entry can have a plain word as its name, such as "duplicates" or "disk". Such a word is always searched as a
+  // symptom too, and it names the entry only if it stands alone.
   const isPlain = (word: string): boolean => /^[a-z]+$/.test(word)
   const asked = words.filter((word) => isPlain(word) || listNamed(catalogue, word).length === 0)
   const question = asked.join(" ")
@@ -45,6 +46,7 @@ export function answerWords(catalogue: BugCatalogue, words: readonly string[]): 
     /^[a-z]*[-_ ]?\d+$/i.test(word) || (isHyphenated(word) && findNearest(word, ids) !== undefined)
   const found = asked.every(isLikeId) ? [] : searchCatalogue(catalogue, question)
   const [first] = asked
+  // Words that all look like ids, and match nothing, are probably a mistyped id.
   const areIds = asked.every((word) => isLikeId(word) || isHyphenated(word))
   if (first !== undefined && areIds && !found.some(({ isMatch }) => isMatch))
     throw new QuorateError("USAGE", `bugs: ${describeUnknownId(first, catalogue.bugs)}`)

@@ -44,6 +44,7 @@ function formatRows(bugs: readonly CatalogueBug[], release: ProductRelease, io: 
   const { strong, faint } = createStyles(io)
   const idWidth = widest(bugs.map(label))
   const fixWidth = 8
+  // The 8 are the indent and the three gaps between the columns.
   const room = Math.min(textWidthMax, io.width - idWidth - fixWidth - 8)
   const words = bugs.flatMap(({ workaround = "" }) => workaround.split(" "))
   const triggerWidth = room - Math.max(Math.floor(room * workaroundShare), widest(words))

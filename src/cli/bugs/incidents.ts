@@ -1,3 +1,6 @@
+// Prints a public report of an incident from `spec/reports`. Such a report has a scenario or a trace that reproduces
+// it, and `outcomes`: the options (`check`) with which to run that, each with what its result `means`.
+
 import { relative } from "node:path"
 import type { ReportedIncident } from "../../formats/spec/reported-incidents.ts"
 import { quoteForShell } from "../../support/command-line.ts"

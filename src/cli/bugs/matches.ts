@@ -44,7 +44,7 @@ function explainNoMatch(answer: Answer, io: Io): QuorateError {
     "If you have a log line or an exception, paste it",
   ]
   return new UsageErrorWithHints(sentences.join(". "), {
-    // They go to stderr, which may not be a terminal.
+    // These lines go to stderr, which may not be a terminal, so they have no colour.
     lines: nearest.length === 0 ? [] : [...formatNearest(nearest, false, { ...io, hasColour: false }), ""],
     json: rankingToJson(answer, io),
   })

@@ -22,7 +22,10 @@ interface Values {
 export const releaseName = ({ product, version, mode }: ProductRelease): string =>
   `${productNames[product]} ${version}${mode === undefined ? "" : ` with ${modeNames[mode]}`}`
 
-/** A bug id such as KAFKA-7128 is no release, and neither is an error message that begins with one. */
+/**
+ * A bug id such as KAFKA-7128 is no release, and neither is an error message that begins with a version, which has
+ * further words after it.
+ */
 function isRelease(text: string): boolean {
   const { product = "kafka", version = "" } = parseReleaseName(text) ?? {}
   return Object.hasOwn(productNames, product) && version.includes(".") && !/\d \w+ \w/.test(text)
@@ -50,12 +53,14 @@ export function parseReleases(
   const words = areReleases ? [] : positionals
   if (given === undefined && more.length > 0) refuse(`write --kafka ${more[0]} or --zookeeper ${more[0]}`)
   const product = kafka ? "kafka" : "zookeeper"
+  // One value can name both releases of an upgrade, as `3.9.1,4.1.0` or `3.9.1..4.1.0`.
   const texts = [...(given ?? []).flatMap((text) => text.split(/,|(?<=\w)\.\./)), ...more]
   const versions = texts.map((text) => parseVersion(text, product, root))
   if (versions.length > 2) refuse(`expected one release, or two for an upgrade, found ${versions.length}`)
   const wanted = mode === undefined ? undefined : parseMode(mode, versions[0] ?? "")
   const releases = versions.map((version, at): ProductRelease => {
-    // MSK's versions name the mode. An upgrade to 4.0 includes the migration to KRaft.
+    // Amazon MSK's versions name the mode, as in 3.7.x.kraft. A mode that a release lacks is dropped, because an
+    // upgrade to 4.0 includes the migration to KRaft.
     const own = wanted ?? (/\.kraft\b/i.test(texts[at] ?? "") ? "kraft" : undefined)
     return { product, version, mode: modesIn(version).find((one) => one === own) }
   })

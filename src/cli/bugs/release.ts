@@ -80,6 +80,7 @@ export function reportUpgrade(
   const introduced = listBugsInRelease(all, to).filter((bug) => !affects(bug, from))
   const remaining = listBugsInRelease(all, to).filter((bug) => affects(bug, from))
   const end = formatFooter(to, showsAll, io)
+  // Of the screen, 7 lines go to the title and to the three headings with their blank lines.
   const room = showsAll ? Number.POSITIVE_INFINITY : screenLines - 7 - end.length
   const brings = formatBugTable(introduced, to, fixed.length === 0 ? room : room / 2, io)
   return {

@@ -24,7 +24,10 @@ export interface ClusterSubject {
   checkWith(search: (options: CheckOptions) => CheckResult): CheckResult
 }
 
-/** Even on a slow machine, the check of some files ends within two minutes. */
+/**
+ * The default time limit, which all searches share. With it, the check of some files ends within two minutes even on a
+ * slow machine.
+ */
 const secondsMax = 85
 
 /**
@@ -41,6 +44,8 @@ export function loadClusterFiles(
   invariant(deployment && incidents, "input without a model loads the readers of clusters")
   const { overrides } = request
   const isProof = request.run.engine === "exhaustive"
+  // `whole` is the search of one cluster in the files. An exhaustive search (a proof) divides it into smaller `planned`
+  // ones, one for each pair of a replication factor and a minimum.
   const searches = deployment
     .planClusterSearches(paths, overrides)
     .flatMap((whole) =>
@@ -54,6 +59,7 @@ export function loadClusterFiles(
       const checked = search({ ...request, budget })
       const [first] = checked.violations
       if (checked.isGoalSearch || (first !== undefined && first.cause.kind !== "weak-setting")) return checked
+      // The incidents are tried only if the user has asked about all properties.
       const isWhole = request.properties === undefined && checked.stopped !== "interrupted"
       const accepted = request.strict ? {} : scenario.accepted
       // A proof has fewer faults than the cluster must survive, so the incidents are those of the whole cluster.
@@ -63,17 +69,22 @@ export function loadClusterFiles(
         : undefined
       const ofCluster = isProof ? { ...checked, scenario: cluster } : checked
       if (first === undefined) return loss === undefined ? withCoverage(checked) : withLoss(ofCluster, loss)
-      // Real servers can run these events, but not every trace of a search.
+      // The search has found a loss through a weak setting. An incident with the same cause is shown instead, because
+      // real servers can run its events, but not every trace of a search.
       return loss !== undefined && sameData(loss.cause, first.cause) ? withLoss(ofCluster, loss) : checked
     }
     return { scenario, checkWith }
   })
 }
 
-/** Runs without these have checked too little for a pass. */
+/** The goals that the runs must reach, because otherwise they have checked too little for a pass. */
 const neededGoals = ["a-record-is-acknowledged-and-read", "a-partition-leader-fails-over"]
 
-/** Nobody has written the goals of this scenario, so a rare one that its runs miss says nothing about the cluster. */
+/**
+ * Builds the scenario for a cluster's files, with what `--accept` names. Nobody has written its goals, so a rare one
+ * that the runs miss says nothing about the cluster, and all but the `neededGoals` are left out. The scenario is built
+ * twice, because those goals are known only after a first build.
+ */
 function buildClusterScenario(
   { document }: ClusterSearch,
   { overrides, accept }: CheckRequest,
@@ -113,7 +124,10 @@ function doubtUnwritable(config: unknown): readonly string[] {
     )
 }
 
-/** The guarantee for acknowledged records has exemptions, which `survive` reports as losses. */
+/**
+ * Adds to a pass what it has covered. The title of the guarantee for acknowledged records gets its condition, because
+ * that guarantee has exemptions, which `survive` reports as losses.
+ */
 function withCoverage(checked: CheckResult): CheckResult {
   const { scenario, properties, verdict } = checked
   // The short report of a pass leaves out what the scenario is about.

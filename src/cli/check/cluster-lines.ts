@@ -44,6 +44,7 @@ function listOwnSizes({ system, config, source }: Scenario): readonly string[] {
   return sizePaths.flatMap((path) => {
     const count = partAt(config, path)
     if (count === undefined) return []
+    // A number of servers has no effect if the grain models them all as one process.
     return findUnmetCondition(system, config, path) === undefined
       ? formatSize(path.join("."), `${count}`)
       : `all ${path.at(-1)} as one process`

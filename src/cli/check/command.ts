@@ -83,6 +83,8 @@ interface Subject {
 
 function checkScenarios(given: CheckRequest, extension: SystemExtension, context: CommandContext): number {
   const { io, root } = context
+  // A module with a model of its own needs no scenario, so one is written for it. The file of the module serves as its
+  // name.
   const ownText = given.scenarios.length === 0 && extension.model ? writeScenarioFor(extension.model) : undefined
   const request = given.scenarios.length > 0 ? given : { ...given, scenarios: [(ownText && given.module) ?? "default"] }
   const files = context.deployment ? listClusterInputs(given.scenarios, root) : []
@@ -202,6 +204,7 @@ function withGate<R extends Report>(searched: R, gate: Report): R {
   const violations = [...searched.violations, ...gate.violations]
   const doubts = [...searched.doubts, ...gate.doubts]
   const otherwise = searched.verdict === "violated" ? undefined : searched.verdict
+  // Each of these violations has already failed its own check, so `strict` keeps `decide` from tolerating it now.
   const { verdict } = decide({ faults: "given", findings: violations, strict: true, doubts: gate.doubts, otherwise })
   return { ...searched, verdict, violations, doubts, gate }
 }

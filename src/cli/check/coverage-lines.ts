@@ -18,7 +18,7 @@ export function formatCoverage(report: Report, io: Io): readonly string[] {
   return wrapText(`Covered: ${ran} of ${all}${healing}`, io.width, "", "  ")
 }
 
-/** The same with the name of each action. */
+/** The coverage with the name of each action, or with the statistics of an exhaustive search. */
 export const formatFullCoverageLines = (report: Report, io: Io): readonly string[] => [
   ...formatCoverage(report, io),
   ...(report.engine === "random" ? formatActionLines(report.coverage, io) : formatSearchLines(report, io)),
@@ -148,7 +148,7 @@ export function warnOfFewStates({ report }: EngineResult): readonly string[] {
   ]
 }
 
-/** A property is hardly checked if fewer runs than both limits checked it. The share is that of the runs that could have. */
+/** A property is hardly checked if fewer runs have checked it than both `count`, and this `share` of the runs that could have. */
 const enoughRuns = { count: 20, share: 0.1 } as const
 
 /** The properties that passed, but were exempt or absent in nearly all runs, each with the runs that checked it. */

@@ -56,6 +56,7 @@ export function formatProperties(reports: readonly PropertyReport[], checked: Ch
 }
 
 function markOf({ verdict }: PropertyReport, checked: CheckResult, paint: TextStyles): string {
+  // A check passes with an unreached goal only if it has proved that the scenario rules that goal out.
   if (verdict === "unreached" && isPassingVerdict(checked.verdict)) return "-"
   if (isPassingVerdict(verdict)) return paint.good("✓")
   return verdict === "violated" ? paint.bad("✗") : "?"

@@ -31,7 +31,11 @@ export function listGuarantees(checked: CheckResult): readonly string[] {
   return [...groupBy(held, ({ title }) => title).values()].map(([{ text }]) => text)
 }
 
-/** A proof does not cover the records that an accepted setting loses. */
+/**
+ * A proof does not cover the records that an accepted setting loses, so this names those settings. `listCausesByDesign`
+ * has the setting or the fault that violates each property by design, and `lossProperties` are the properties for such
+ * losses.
+ */
 function describeAccepted({ scenario: { system, config, accepted }, properties }: CheckResult): string {
   const possible = [...(system.harms?.lossProperties ?? []), ...properties.map(({ name }) => name)]
   const losses = Object.entries(system.harms?.listCausesByDesign(config) ?? {}).flatMap(([name, cause]) =>

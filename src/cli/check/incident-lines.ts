@@ -77,6 +77,7 @@ const describeFindings = (checked: IncidentCheck): readonly string[] => [
 const readBugs = ({ incident: { settled } }: IncidentCheck, ids: readonly string[]) =>
   readCatalogueBugs(ids, settled.incident.plan.options.root)
 
+/** The known bug behind a finding. If nothing explains it, the bugs of other releases whose rules the file has set by hand. */
 const listBugIds = ({ incident }: IncidentCheck, { cause }: TimingFinding): readonly string[] =>
   cause.kind === "known-bug"
     ? [cause.id]

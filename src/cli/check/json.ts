@@ -22,6 +22,7 @@ export function checkToJson(
   const { scenario, report, stopped, seconds, settings, known, checkpoint, workers } = checked
   const { changed = [], met = [], searched, unused } = checked
   const isRandom = report.engine === "random"
+  // A property that is a part of a parent property names that parent under `partOf`.
   const wholes = new Map(scenario.properties.map((one) => [one.name, parentNameOf(one)]))
   const partOf = (name: string) => wholes.get(name) !== undefined && { partOf: wholes.get(name) }
   const shown = violationsOf(report)

@@ -55,7 +55,7 @@ function describeMissedGoals({ properties }: Report): string {
   return `${formatCount(missed, "goal")} ${missed === 1 ? "was" : "were"} not reached`
 }
 
-/** The same, followed by what it rests on: the known bugs, and the assumptions of the model. */
+/** What a verdict says, followed by what it rests on: the known bugs, and the assumptions of the model. */
 function describeWithCaveats(checked: CheckResult): string {
   const { verdict, met = [] } = checked
   const { assumes } = checked.scenario.system
@@ -74,6 +74,8 @@ export const listLeadsTo = ({ properties }: Report, verdict: Verdict): readonly 
 
 /** Why a check that found no violation says nothing about a `leadsTo` property, if more time would not change that. */
 function explainOpenLeadsTo({ report, verdict }: CheckResult): string | undefined {
+  // A `leadsTo` property can apply to each of several members, such as servers. `where.member` is one for which it was
+  // not reached.
   const unreached = formatList(
     report.properties
       .filter((one) => one.kind === "leadsTo" && one.verdict === "unreached")
@@ -122,6 +124,8 @@ const describeCollision = (report: Report): string =>
 function describeSample(report: Report): string {
   if (report.engine === "exhaustive" && report.diagram?.healedStates && report.violation === undefined)
     return ` Liveness is not proved: it was checked from a sample of ${formatCount(report.diagram.healedStates, "state")}.`
+  // An exhaustive search tests what it assumes of a user's code on a `sample` of its states. `isWhole` is true if that
+  // was all of them.
   if (report.engine === "random" || report.sample?.isWhole !== false) return ""
   const symmetry =
     report.symmetry === undefined ? "" : `the ${formatList(report.symmetry.of)} are interchangeable, and that `
@@ -136,6 +140,7 @@ export function explainPass(checked: CheckResult): string {
   const whole = skipsAlternatives(checked) ? "for the cluster under config" : "for this scenario"
   const scope = report.verdict === "holds" ? whole : bound
   const fixed = "with the known bugs fixed in the model"
+  // After an exhaustive search, the verdict `passed` means that liveness was checked only from a sample of states.
   const isSampled = checked.verdict === "passed"
   const proof =
     isSampled && report.properties.every(({ kind }) => kind === "afterHealing" || kind === "sometimes")

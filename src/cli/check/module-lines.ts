@@ -113,6 +113,8 @@ function describeRareRules({ searched }: CheckResult): string | undefined {
 /** Why a check whose replaced rules changed nothing is undecided. */
 function describeIdleRules({ idleRules, scenario }: CheckResult): string {
   const needs = idleRules.flatMap((name) => {
+    // `usage` counts the calls of each replaced rule, and `needs` says what a scenario must have for the model to call
+    // it.
     if (scenario.system.extension?.usage[name]?.calls)
       return [` ${name} was called, and always agreed with the original.`]
     const need = scenario.system.replaceableRules?.[name]?.needs

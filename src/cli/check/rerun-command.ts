@@ -30,6 +30,7 @@ export function formatFileCommand({ scenario }: CheckResult, program: string, ..
 /** The command that makes the same check again. */
 export const formatRerunCommand = (checked: CheckResult, request: RerunOptions, program: string): string =>
   formatCheckCommand(checked, request, program, request.run, [
+    // `--budget` is repeated only where it has decided the number of runs. The rounding removes floating-point noise.
     ["budget", checked.searched && request.isEndless ? `${Number(request.budget?.toFixed(6))}s` : undefined],
     ["shard", request.shard && `${request.shard.index}/${request.shard.count}`],
   ])

@@ -20,7 +20,8 @@ export function formatVerdictLine(checked: CheckResult, io: Pick<Io, "hasColour"
   const mark = markOf(verdict)
   const says = outcome === "reached" ? `${scenario.file} reaches ${report.violation?.property}` : scenario.file
   const painted = `${mark === "✓" ? good(mark) : bad(mark)} ${strong(verdict)}`
-  // The general scenarios list the bugs that no release fixes, and their passes count those all the same.
+  // A bug that a scenario lists is tolerated as `accepted`, which the headline would not count. The general scenarios
+  // list the bugs that no release fixes, and their passes must name those all the same, so the reason is changed here.
   const tolerated = checked.tolerated.map((one) =>
     one.cause.kind === "known-bug" && one.cause.fixedIn === undefined && !one.isInternal
       ? { ...one, because: "unfixed-bug" as const }
@@ -141,6 +142,7 @@ export const warnOfBounds = ({ report: { bounds }, stopped }: CheckResult): read
   bounds.map(({ bound, limit, of }) => {
     const words = bound === "stopped" && stopped !== undefined ? stoppedWords[stopped] : boundWords[bound]
     const most = limit === undefined ? "" : ` (${formatNumber(limit)})`
+    // With `of: "fairRuns"`, the limit was reached while liveness was checked, after all states had been visited.
     const healing = of === "fairRuns" ? ` ${livenessUndecided}.` : ""
     return `${words}${most}.${healing}`
   })

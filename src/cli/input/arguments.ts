@@ -29,6 +29,7 @@ export function parse<const T extends OptionDefinitions>(
   options: T,
 ): Parsed<T> {
   const all = { ...commonOptions, ...options }
+  // Word processors and web pages turn two hyphens into one of these longer dashes.
   const dash = args.find((word) => /^[\u2012-\u2015]/.test(word))
   if (dash !== undefined) {
     const meant = `--${dash.replace(/^[\u2012-\u2015-]+/, "")}`

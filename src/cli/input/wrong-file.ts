@@ -7,6 +7,7 @@ import { type ErrorCode, QuorateError } from "../../support/errors.ts"
 /** Whether a file is a trace or an incident. */
 export const isTrace = (file: string): boolean => ["trace", "incident"].includes(findFileKind(file) ?? "")
 
+/** The message ends with the right command, so `hasNextStep` suppresses the usual hint after an error. */
 const wrongFileError = (code: ErrorCode, says: string, command: readonly [string, ...string[]]): QuorateError =>
   new QuorateError(code, `${says}:\n  ${formatCommandLine(...command)}`, { details: { hasNextStep: true } })
 

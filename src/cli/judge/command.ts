@@ -99,7 +99,8 @@ function judgeFile(
     allowedLosses: readAccepted(values),
     onVerdict: (verdict, summary) => print(() => formatVerdict(history.name, verdict, summary, io)),
   })
-  // The report quotes the values of records. A number is no secret here, because a lock's fencing token is one.
+  // The report quotes the values of records, so secrets among them must be masked. A number does not count as one,
+  // because a lock's fencing token is a number.
   rememberSecrets(findSecretsInData(report.violations).filter(({ value }) => Number.isNaN(Number(value))))
   const judged = { history, report, cause: cause() }
   print(() => formatDetails(judged, io))

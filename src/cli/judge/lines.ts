@@ -27,6 +27,7 @@ export function formatVerdict(
   io: Io,
 ): readonly string[] {
   const { good, bad } = createStyles(io)
+  // `String` leaves the text of an undecided verdict as it is.
   const paint = { "✓": good, "✗": bad, "?": String }[markOf(verdict)]
   return paragraph(formatHeadline({ verdict, tolerated: [] }, `${name}: ${summary}.`), io, "", "  ").map((line) =>
     paint(line),

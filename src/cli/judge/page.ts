@@ -31,6 +31,7 @@ export function createHistoryPage(judged: CheckedHistory, { isOverdue, cause }: 
       ...(isOverdue() ? [`${cause()}, so the operations below may end too early.`] : []),
     ],
     place: positionLabel(history),
+    // The page marks the response that is `impossible`, and each operation that `matters` by the line of its request.
     ...(violation && {
       impossible: {
         at: violation.line,

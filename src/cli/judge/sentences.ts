@@ -12,7 +12,7 @@ export interface CheckedHistory {
   readonly cause: string
 }
 
-/** What the numbers of a history count. */
+/** What a position in a history is called in a report: the number of a line, or that of an event. */
 export const positionLabel = ({ counts }: History): string => (counts === "events" ? "Event" : "Line")
 
 const describeCauseOf = ({ cause, guarantee, fix }: Judged<HistoryViolation>): readonly string[] => [
@@ -58,6 +58,8 @@ export function describeAcceptance({ violations }: HistoryReport): readonly stri
 
 /** What was not checked, and why. */
 export function describeUnchecked({ history, report, cause }: CheckedHistory): readonly string[] {
+  // `stoppedAt` is the last line that was read before a stop, or 0. `undecided` has the parts that are open from some
+  // line on.
   const { stoppedAt, undecided, doubts, notes } = report
   const place = positionLabel(history).toLowerCase()
   const when = stoppedAt
@@ -70,7 +72,7 @@ export function describeUnchecked({ history, report, cause }: CheckedHistory): r
         ? `Too many states are possible for ${part} from ${place} ${line} on.`
         : `${part} is not decided from ${place} ${line} on.`,
     ),
-    // The first line has the first doubt of an undecided history.
+    // If the verdict is undecided, the headline already has the first doubt.
     ...doubts
       .slice(report.verdict === "undecided" ? 1 : 0)
       .flatMap(({ kind, says }) => (kind === "skipped" || kind === "unread" ? `Also, ${says}.` : [])),

@@ -43,6 +43,8 @@ export function knockout(args: readonly string[], context: CommandContext): numb
   if (more.length > 0) throw new QuorateError("USAGE", `knockout: expected one scenario, found ${more.join(" ")} too`)
   const { path, shownAs } = findScenario(given, root)
   const overrides = parseSetOptions(values.set, args)
+  // The known bugs are fixed, and the faults with an allowed loss are switched off, so that the unchanged scenario
+  // should pass.
   const scenario = withoutExpectedFailures(readScenario(path, systems, { overrides, shownAs, root }))
   for (const note of scenario.notes) io.err(`note: ${note}`)
   const budget = parseDuration("budget", values.budget) ?? defaultBudget
@@ -61,6 +63,8 @@ export function knockout(args: readonly string[], context: CommandContext): numb
 
 /** The verdict is about the scenario without any change. A change is meant to violate a property. */
 function decideUnchanged(scenario: Scenario, { unchanged }: KnockoutResult): Report {
+  // `withLeniency` adds the release's known bugs, and what a search tolerates. Its exemptions are left out below,
+  // because the runs had none.
   const lenient = withLeniency(scenario, { strict: false })
   const findings = unchanged.violations.map((violation) => {
     const { counterexample: _, ...finding } = explainViolation({ ...lenient, allowedLosses: {} }, violation)

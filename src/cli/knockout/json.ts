@@ -1,3 +1,9 @@
+// The JSON of `knockout`. `standing` is what the scenario violates without any change. Each entry of `losses` is one
+// rule choice with another value, `instead` of the scenario's. In a row, `here` is the search of the user's scenario,
+// `small` counts the smaller scenarios that were tried, and `together` has the stored traces that need other changes
+// too. `why` is the documented reason why no property notices the change. A gap is a change that violates nothing
+// without such a reason, or a property that no change violates.
+
 import { findGaps } from "../../commands/knockout/gaps.ts"
 import type { KnockoutResult } from "../../commands/knockout/knockout.ts"
 import { formatRuleChange } from "../../commands/knockout/rule-change.ts"

@@ -131,6 +131,9 @@ function describeField({ name, values, isOptional }: ChoiceField): string {
   return `${name}${isOptional ? "?" : ""}: ${shown.join("|")}`
 }
 
-/** A value as a trace needs it: the text "1" keeps its quotes. */
+/**
+ * A value as a trace needs it, on one line. The text "1" keeps its quotes, and so does one that YAML 1.1 would read as
+ * a boolean, such as "on".
+ */
 const toYaml = (value: unknown): string =>
   stringify(value, { collectionStyle: "flow", compat: "yaml-1.1", lineWidth: 0, aliasDuplicateObjects: false }).trim()

@@ -61,6 +61,7 @@ export function describeModel(system: System): ListedModel {
 }
 
 function listProperties(system: System, variants: readonly ModelVariant[]): readonly ListedProperty[] {
+  // An empty object parses to the default configuration.
   const unchecked = system.unpromised?.(system.config.parse({})) ?? []
   return findInVariants(variants, ({ properties }) => properties).map(({ all: [one], needs }) => ({
     name: one.name,
@@ -76,7 +77,8 @@ function listProperties(system: System, variants: readonly ModelVariant[]): read
 
 function listActions(system: System, variants: readonly ModelVariant[]): readonly ListedAction[] {
   const isUsers = (name: string): boolean => isCustom(system) || addedActions(system).includes(name)
-  // A model may keep an action that its settings give no choice.
+  // A model may keep an action although its settings leave it no choice, and such an action is not listed. A user's
+  // actions always are.
   const found = findInVariants(variants, ({ model }) =>
     model.actions
       .map((one) => ({ ...one, examples: sampleChoices(one, model) }))

@@ -42,6 +42,7 @@ function mergeShards(
   if (first.build === undefined)
     io.err("note: these shards have no build id, so merge cannot tell whether the same code ran all of them")
   const { source } = first
+  // `question` is a hash of all that decides the verdict, and `module` the hash of the file of `--module`.
   const { question, module, property, goal, deadlock, strict = false, endless: isEndless, ...settings } = first.check
   if (module !== extension.source?.digest) {
     const advice =

@@ -9,7 +9,10 @@ import type { Jiti, TransformOptions, TransformResult } from "jiti"
 
 const helperName = "quorate:import"
 
-/** Compiled imports call jiti's parameter of this name, which the declaration replaces. At the end, it moves no line of the module. */
+/**
+ * Compiled imports call `jitiImport`, which is a parameter of the function in which jiti wraps a module. This
+ * declaration shadows it. It is appended, so that no line of the module changes its number.
+ */
 const importDeclaration = `\nfunction jitiImport(id) { return require("${helperName}")(require, id) }`
 
 const compiledFiles = new Set<string | undefined>()

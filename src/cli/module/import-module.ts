@@ -13,8 +13,11 @@ type Exports = Readonly<Record<string, unknown>>
 
 /** The exports of a user's module, not yet validated. */
 export async function importExports(file: string): Promise<Exports> {
+  // A zero byte is the sign of UTF-16.
   if (readFileSync(file).includes(0))
     throw new QuorateError("FILE", "Node runs only code in UTF-8. Save it in that encoding")
+  // `hostModule` tells the main thread that the user's code runs, so that it can report a hang or an exit as the
+  // module's.
   return mergeDefaultExport(await hostModule(file, () => importFile(resolve(file))))
 }
 
@@ -36,8 +39,8 @@ function importFile(path: string): Promise<Exports> {
 function newLoader(tsconfigPaths: string | false): Jiti.Jiti {
   const require = createRequire(import.meta.url)
   const { createJiti } = require("jiti") as typeof Jiti
-  // With these, a module can import Quorate from a folder that has not installed it. The entries share their chunks with the
-  // command, so the module gets the command's own models and classes.
+  // With these aliases, a module can import Quorate from a folder that has not installed it. The entries share their
+  // chunks with the command, so the module gets the command's own models and classes.
   const alias = {
     "quorate/package.json": join(packageRoot, "package.json"),
     "quorate/serve": join(packageRoot, "dist/serve.js"),

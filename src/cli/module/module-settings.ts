@@ -21,6 +21,7 @@ export function readExportsWithSettings(exports: Readonly<Record<string, unknown
       `it exports both ${name} and ${rival}. Export only one model with its properties`,
     )
   const { defaults, build } = ownSettingsOf(defined) as OwnSettings
+  // `markCalls` and `watchExports` wrap the user's functions, so that the main thread can name one that hangs or exits.
   const read = (values: object): ModuleExports =>
     readExports({ ...others, ...(markCalls(name, build as UserFunction)(values) as object) })
   const byDefault = read(defaults)

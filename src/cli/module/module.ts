@@ -42,6 +42,7 @@ export async function loadModule(file: string): Promise<ModuleExports> {
     )
   const source = readText(file)
   try {
+    // `watchExports` wraps each function, so that the main thread can name one that hangs or exits.
     const { extension: exported, unusedExports } = readExportsWithSettings(await importExports(file))
     return {
       extension: { ...watchExports(exported), source: { file, digest: digestModule(source, exported) } },

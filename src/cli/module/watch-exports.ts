@@ -40,7 +40,7 @@ function watchSymmetry(symmetry: unknown): unknown {
   return { ...symmetry, renaming }
 }
 
-/** The parts of an invariant are functions too. */
+/** An invariant can have a function `parts`, which returns further functions of the user. Those are wrapped too. */
 function watchParts(label: string, listParts: UserFunction): UserFunction {
   return (...args) => {
     const parts = listParts(...args)

@@ -25,14 +25,14 @@ export interface EvidenceRecording {
 /** Why the rules of a profile can be trusted. */
 export interface ProfileEvidence {
   readonly tapes: readonly EvidenceRecording[]
-  /** The same, and what else backs it, in a sentence. */
+  /** A sentence about these recordings, and about what else backs the profile. */
   readonly backing: string
 }
 
 const kafkaLine = (name: string): string | undefined =>
   name.startsWith("kafka-") ? releaseLineOf(name.slice(6)) : undefined
 
-/** A recording backs only the model of its mode. One of Kafka backs all profiles of its line. */
+/** A recording backs only the model of its mode. A recording of Kafka backs all profiles of its release line, such as 3.9. */
 export function findEvidence(
   profile: string,
   system: string,
@@ -61,7 +61,7 @@ export function findEvidence(
 export const describeRules = (profile: string, system: string): string =>
   `With the rules of ${profile}. ${findEvidence(profile, system).backing}`
 
-/** The same for the profile that a configuration names, if it names one. */
+/** That line for the profile that a configuration names, if it names one. */
 export function describeProfile({
   system,
   config,

@@ -72,6 +72,8 @@ export function drawIncidentTrace(
   describeReport: () => ReportParts,
 ): DrawnTrace {
   const { system, config, file, property, incident } = trace
+  // `selectParts` divides the run into the steps up to the violation and the `later` ones. A long run is drawn without
+  // steps, so each of its events gets a digest at position 0.
   const parts = selectParts(trace, violation)
   const events = incident.events.map((event) => ({ after: 0, text: formatDigest(event), standsForStep: false }))
   return {
@@ -122,6 +124,7 @@ function describeLongRun(
   const losses = incident
     .listLossSteps(states)
     .filter(({ record }) => incident.ending.lost.some((one) => one.record === record))
+  // The number of the event that violates the property, from 1. A stall belongs to the last event.
   const violating =
     violation && (violation.healing ? starts.length : starts.findLastIndex((start) => start < violation.length) + 1)
   const marked =

@@ -8,6 +8,7 @@ export const modeNames = { kraft: "KRaft", zookeeper: "ZooKeeper" } as const
 export function describeReleases(bug: CatalogueBug): string {
   const { affected, fixed, rule } = bug
   const mode = modeOf(bug)
+  // The mode is not added if the text of `affected` names it already, or says that no release has the bug.
   const only = mode === undefined || /ZooKeeper|^no release/.test(affected ?? "") ? "" : `, with ${modeNames[mode]}`
   return [
     affected && `Affected: ${affected}${only}.`,

@@ -13,7 +13,7 @@ import { maskData } from "../../support/secrets/mask.ts"
 
 /** What `scripts/bundle-page.js` builds. */
 interface PageCode {
-  /** A page that is only read has none. */
+  /** Undefined for a page that needs no script, because it is only read. */
   readonly browserScript: string | undefined
   readonly renderPage: (json: string) => RenderedPage
 }
@@ -24,8 +24,9 @@ export type Page = PageData | { readonly kind: string; readonly title: string }
 const loaded = new Map<string, PageCode>()
 
 /**
- * A page that needs no other file and no network. Its policy lets a browser run our code only, so nothing in a trace or a
- * history could, even if it got past the escaping. `tool` names the tool that has the view of this page, if the core does not.
+ * A page that needs no other file and no network. Its Content Security Policy lets a browser run only our own script,
+ * so no text of a trace or a history could run as code, even if it got past the escaping. `tool` names the tool that
+ * has the view of this page, if the core does not.
  */
 export function renderPage(page: Page, tool = ""): string {
   const data = maskData(page, maskSecrets)

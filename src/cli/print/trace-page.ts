@@ -20,7 +20,7 @@ export interface PageParts extends ReportParts {
   readonly byEvent?: RunByEvent
 }
 
-/** With it, each line of a text report is a whole sentence, which the browser wraps. */
+/** With this `Io`, each line of a text report is a whole sentence, which the browser wraps. */
 export const unwrapped = (io: Io): Io => ({ ...io, width: Number.POSITIVE_INFINITY, hasColour: false })
 
 /** A terminal still shows the command line, but the reader of a page has not seen it. */
@@ -32,6 +32,8 @@ export function buildTracePage(trace: DrawnTrace): TracePage {
   const parts = trace.describePage()
   const { subject = trace.says, losses, report } = parts
   const focus: TimelineFocus = parts.focus ?? trace
+  // `followed` lists the partitions to which the timeline is narrowed. With `model`, a reader can run the model in the
+  // page, and `stored` has the keys for a trace that they save there.
   const { where, followed } = focus
   const accepted = report.tolerated.flatMap(({ because, cause }) =>
     because === "accepted" && "loss" in cause ? [[cause.loss, ["affected"]]] : [],

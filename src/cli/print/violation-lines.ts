@@ -40,6 +40,8 @@ export interface PrintedTrace extends TraceParts {
 
 /** The timeline of a trace, where it violates its property, and as much of its steps as was asked for. */
 export function formatTraceLines(trace: PrintedTrace, shown: TraceDetail, io: Io): readonly string[] {
+  // Only an incident has `events`, which are the headings of its timeline. `stepOfLoss` is the step that loses a
+  // record.
   const { model, unsettledAfter, where, isBroken, events, stepOfLoss } = trace
   const emphasis = createStyles(io)
   const timeline = buildTimeline(model, trace)
@@ -65,6 +67,8 @@ function formatEveryStep(
   io: Io,
 ) {
   const { strong, faint } = createStyles(io)
+  // `withChanges` replays the steps, and notes in each what it changes in the state. `later` are the steps of an
+  // incident that follow the violation.
   const all = withChanges(model, [...steps, ...healing, ...loop, ...later], inFull)
   const shown = changes ? all : all.map(({ action, choice }) => ({ action, choice }))
   const part = (title: string, from: number, count: number): readonly string[] =>

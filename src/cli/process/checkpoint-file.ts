@@ -136,6 +136,7 @@ function removeDrafts(path: string): void {
 
 function isRunning(id: number): boolean {
   try {
+    // The signal 0 is never delivered. It only tests whether the process exists.
     process.kill(id, 0)
     return true
   } catch (error) {

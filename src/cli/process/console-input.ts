@@ -6,6 +6,7 @@ import type { Worker } from "node:worker_threads"
 function isInBackground(): boolean {
   if (!isatty(0) || process.platform === "win32") return false
   const { status, stdout } = spawnSync("ps", ["-o", "stat=", "-p", `${process.pid}`], { encoding: "utf8" })
+  // `ps` marks a process in the foreground with a plus sign.
   return status === 0 && !stdout.includes("+")
 }
 

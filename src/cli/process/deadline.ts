@@ -43,6 +43,7 @@ export async function endInTime(
   if (isOver()) return void worker.terminate()
   const blocker = findBlocker()
   if (blocker !== undefined) err(blocker)
+  // The supervisor's listener would report the end of the thread as a command without a result.
   worker.removeAllListeners("exit")
   if ((await Promise.race([worker.terminate(), sleep(300, "blocked")])) !== "blocked")
     process.exit(stopExitCodes[signal])

@@ -14,6 +14,7 @@ export const isNearlyFull = (): boolean => isFullAt(fullAt.before)
 
 /** Collects the garbage of this thread, and returns whether its heap is still nearly full. */
 export function collectGarbage(): boolean {
+  // The flag takes effect only in a new context, so `gc` is fetched from one.
   setFlagsFromString("--expose-gc")
   const collect: unknown = runInNewContext("globalThis.gc")
   if (typeof collect === "function") {

@@ -26,7 +26,8 @@ export function onLauncherExit(stop: () => void): void {
   if (first === undefined) return
   const timer = setInterval(() => {
     const now = listAncestors() ?? first
-    // An orphan gets a new parent. If that happened during start-up, no Node process is among the ancestors.
+    // An orphan gets a new parent, so its ancestors change. If that happened during start-up, they do not change again,
+    // but no Node process is among them. Linux may show Node by the name of its `MainThread`.
     const hasLauncher = now.some(({ name }) => /npm|node|MainThread/.test(name))
     if (hasLauncher && now.every(({ pid }, at) => pid === first[at]?.pid)) return
     clearInterval(timer)

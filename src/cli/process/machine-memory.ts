@@ -15,8 +15,8 @@ const megabytes = (bytes: number): number => Math.floor(bytes / 1024 ** 2)
 export const heapMegabytes = (): number => megabytes(machineMemory() * 0.75)
 
 /**
- * The heap limit of each other thread of a search. All threads remember about the same, so each gets an equal share. Only the
- * first one may use more, because it judges fair runs alone.
+ * The heap limit of each other thread of a search. All threads remember about the same, so each gets an equal share.
+ * Only the first one may use more, because it checks the liveness properties alone.
  */
 export const helperHeapMegabytes = (threads: number): number =>
   Math.max(megabytes((machineMemory() * 0.75) / threads), 64)

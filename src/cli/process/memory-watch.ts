@@ -24,6 +24,7 @@ const spareFrom = 0.95
  */
 export function newMemoryWatch(now: () => number): Io["memory"] {
   const memory = machineMemory()
+  // On a very small machine the reserve would leave too little, so the limit is at least half of the memory.
   const limit = Math.max(Math.min(memory * fullAt, memory - reserve), memory / 2)
   let used = 0
   let measuredAt = Number.NEGATIVE_INFINITY

@@ -61,6 +61,7 @@ export function markCalls(label: string, given: UserFunction, owner?: object): U
       marks[running] = 0
     }
   }
+  // The wrapper keeps the fields of the function, and its number of parameters.
   return Object.defineProperty(Object.assign(marked, given), "length", { value: given.length })
 }
 
@@ -147,6 +148,7 @@ function registerLabel(label: string): number {
 }
 
 function enter(id: number): void {
+  // The count wraps around, as the 32-bit word in `marks` does.
   callCount = (callCount + 1) | 0
   marks[calls] = callCount
   marks[running] = id

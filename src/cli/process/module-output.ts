@@ -28,8 +28,10 @@ function writeAll(bytes: Uint8Array): void {
     try {
       at += writeSync(stderrFd, bytes, at)
     } catch (error) {
-      // Like notes, a log may get lost.
+      // Only a full pipe is worth waiting for. After any other error the module's output is dropped, as our own notes
+      // would be.
       if ((error as NodeJS.ErrnoException).code !== "EAGAIN") return
+      // Nobody notifies this new buffer, so the wait is a synchronous sleep.
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, retryDelay)
     }
 }

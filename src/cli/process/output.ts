@@ -41,6 +41,8 @@ export function newOutput(): ProcessOutput {
   })
   const status = (line: string): void => {
     if (line === "" && !hasStatus) return
+    // The escape sequence clears the line. The text is cut so that it cannot wrap, because only one line can be
+    // replaced.
     toErr(`\r\u001b[K${line.slice(0, (process.stderr.columns || 80) - 1)}`)
     hasStatus = line !== ""
   }

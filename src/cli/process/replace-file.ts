@@ -13,6 +13,7 @@ interface System {
 const thisSystem: System = {
   platform: process.platform,
   rename: renameSync,
+  // Nobody notifies this new buffer, so the wait is a synchronous sleep.
   wait: (milliseconds) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds),
 }
 

@@ -34,6 +34,7 @@ export function supervise(
     maxOldGenerationSizeMb: heapMegabytes(),
     ...(argv.includes("--adapter") && { maxYoungGenerationSizeMb: adapterYoungMegabytes }),
   }
+  // All threads inherit this shared number: the time after which a user's code must not be called any more.
   setEnvironmentData(supervisedKey, new SharedArrayBuffer(8))
   const moduleWatch = newModuleWatch({
     note: (message) => output.err(`note: ${message}`),
@@ -45,7 +46,8 @@ export function supervise(
     },
   })
   const searchThreads = newSearchThreads(entry, command?.searches ? parseWorkers(argv) - 1 : 0, moduleWatch.add)
-  // Node opens standard input so that reads do not block. Then a pipe that gives nothing cannot keep a command from stopping.
+  // Touching `process.stdin` makes Node open it in non-blocking mode. Then a pipe that gives nothing cannot keep a
+  // command from stopping.
   if (command?.input === "file" && argv.includes("-")) process.stdin.pause()
   let stopCode: number = exitInterrupted
   onStopSignal((signal) => {

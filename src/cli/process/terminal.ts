@@ -10,6 +10,7 @@ export function terminal(): Pick<WorkerInput, "isTerminal" | "hasColour" | "widt
     isTerminal: stderr.isTTY === true && env.TERM !== "dumb",
     hasColour: stdout.isTTY === true && !env.NO_COLOR && env.TERM !== "dumb",
     width: sharedWidth(stdout),
+    // A clone has `src/cli`, and is run through its npm script. With npx, `npm_command` is `exec`.
     program:
       env.npm_command !== "exec" && existsSync(join(packageRoot, "src/cli")) ? "npm run -s quorate --" : "npx quorate",
     isVerbose: Boolean(env.QUORATE_DEBUG),

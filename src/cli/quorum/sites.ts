@@ -5,7 +5,7 @@ import { formatCount } from "../../support/text.ts"
 /** The most servers at several sites: every set of them is tried. */
 const serversMax = 15
 
-/** How the servers of several places decide together. */
+/** How the servers of several sites decide together. The fields call a site a place. */
 export interface SiteQuorum {
   readonly servers: number
   /** The number of servers in each place. */
@@ -53,6 +53,7 @@ export function computeSiteQuorum(text: string, { areGroups, weights }: Votes): 
     weight: weights.get(index + 1) ?? 1,
   }))
   const isQuorum = (members: readonly number[]): boolean => isHierarchicalQuorum(members, voters)
+  // All subsets of the servers. Each bit of a number says whether one server is a member.
   const sets = Array.from({ length: 2 ** servers }, (_, bits) =>
     voters.map(({ id }) => id).filter((id) => (bits & (1 << (id - 1))) !== 0),
   )
@@ -68,7 +69,7 @@ export function computeSiteQuorum(text: string, { areGroups, weights }: Votes): 
   }
 }
 
-/** The same in words. */
+/** A `SiteQuorum` in one line. */
 export function formatSiteQuorum({
   servers,
   places,

@@ -38,6 +38,8 @@ export function explain(
   const { io, root, help } = context
   const { values, positionals } = parse("explain", args, {})
   if (values.help === true) return help(explainHelp)
+  // A term of `spec/terms` has a short run that shows it, and a glossary entry has only a definition. `also` has its
+  // other names.
   const withRuns = readTerms(join(root, "spec/terms"))
   const terms = [...withRuns, ...allGlossaryEntries]
   if (positionals.length === 0) {
@@ -83,7 +85,7 @@ function findBug(given: string, { io, root }: CommandContext): GlossaryEntry | u
   return { term: bug.id, also: bug.number === undefined ? [] : [bug.number], says }
 }
 
-/** A property in parts names the parts of every model that has it. */
+/** A property by its name. For a parent property, it names the parts of every model that has it. */
 function findProperty(given: string, { systems }: CommandContext): GlossaryEntry | undefined {
   const all = systems.flatMap((system) => propertiesByName(system, system.config.parse({})))
   const property = all.find(({ name }) => name === given)

@@ -75,6 +75,7 @@ function findProfiles(
   const found = systems
     .filter((system) => all.some((one) => one.system === system.name && one.name.startsWith(product)))
     .map((system) => resolveProfile(root, given, system))
+    // A string says why a system has no profile for that release.
     .filter((one) => typeof one !== "string")
   if (found.length === 0)
     throw new QuorateError(
@@ -85,7 +86,7 @@ function findProfiles(
   return found.map(({ profile }) => profile)
 }
 
-/** A version with what its release does that the model does not. */
+/** A profile with its evidence, and with the known bugs of its release that the model lacks (`leftOut`). */
 interface Complete extends Profile, ProfileEvidence {
   readonly leftOut: readonly ProfileOmission[]
 }

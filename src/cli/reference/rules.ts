@@ -69,6 +69,8 @@ function formatRule(rule: SpecRule, io: Io, systems: readonly System[]): readonl
   const { strong } = createStyles(io)
   const line = (name: string, text: string | undefined): readonly string[] =>
     text === undefined ? [] : wrapText(`${name}: ${text}`, io.width, "  ", "    ")
+  // `also` has further sources, each a plain reference or a full source. `coarse` says how the model simplifies the
+  // rule.
   const { also = [] } = rule
   const named = also.filter((one) => typeof one === "string")
   return [

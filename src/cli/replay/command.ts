@@ -76,6 +76,7 @@ export function replay(args: readonly string[], context: CommandContext, replayO
   noteRelease(values.release, io)
   if (positionals.length === 0) throw new QuorateError("USAGE", "replay: expected a trace file, found none")
   noteRelease(values.kafka, io)
+  // `--kafka` is short for `--set kafka.profile=…`. `noteRelease` says how a vendor's version or an image tag was read.
   const ofRelease = values.kafka === undefined ? [] : [toOverride(["kafka", "profile"], values.kafka)]
   const overrides = [...ofRelease, ...parseSetOptions(values.set, args)]
   checkOutputFiles(values)

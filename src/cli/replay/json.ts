@@ -21,6 +21,7 @@ export interface DescribedReplay extends Replay {
 export function replayToJson(replay: DescribedReplay) {
   const { trace, judgement, report, says, sentences, ending, knownBugs, aftermath, advice } = replay
   const { incident } = trace
+  // An incident that checks all properties has one to name only if that is violated.
   const checksAll = incident?.checksAll === true && judgement.kind !== "violated"
   const where = judgement.kind === "violated" ? [`where: ${truncateLine(formatData(judgement.where), 200)}`] : []
   return {

@@ -13,7 +13,7 @@ import { findTracedBugId } from "../../formats/trace/traced-bug.ts"
 import type { RunFinding } from "../../incidents/judge/findings/evidence.ts"
 import { describeRemedies } from "../print/known-bug-text.ts"
 
-/** The bug that a trace of the package names, and those behind the findings and the stalls of a replay. */
+/** The bug that a trace of the package names in its `says`, and the bugs behind the findings and the stalls of a replay. */
 export function findKnownBugs({ trace, report, advice }: Replay, root: string): readonly CatalogueBug[] {
   const causes = [...report.violations, ...report.tolerated].flatMap(({ cause }) => ("id" in cause ? cause.id : []))
   const traced = findTracedBugId(trace.data.says)

@@ -33,7 +33,10 @@ export function saveShrunk(replay: Replay, io: Io, seconds = 50, folder = "found
   return file
 }
 
-/** A loss by design violates no guarantee, but the search has a property for it. */
+/**
+ * The trace to shrink. Shrinking needs a violated property, and a loss by design violates no guarantee. So such a trace
+ * gets one of the `lossProperties`, which describe those losses.
+ */
 function chooseShrunk({ trace, judgement, report: { violations } }: Replay): Trace {
   const [harm] = violations
   if (judgement.kind === "violated" || harm === undefined) return trace

@@ -27,6 +27,7 @@ const wordsBySystem = {
 /** A change that was tried, followed by what it brings and what it costs. */
 export function describeAdvice(advice: SurvivalAdvice, { system, events, otherTopics }: Survival): readonly string[] {
   const { change, topics, gains, costs, keepsRecords, meets = [], stopgap } = advice
+  // The topics are named only if the cluster has other kinds of topics, apart from the internal ones.
   const of =
     topics.length === 0 || !otherTopics.some(({ names }) => names.some((name) => !name.startsWith("__")))
       ? ""

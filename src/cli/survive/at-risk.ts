@@ -47,6 +47,7 @@ export function formatAtRiskLines(topics: readonly TopicAtRisk[], showsAll: bool
     createStyles(io).strong(`${formatCount(topics.length, "topic")} at risk, worst first:`),
     ...shown.flatMap((one) => {
       const text = describeRisk(one, showsAll ? Number.POSITIVE_INFINITY : 3)
+      // A topic's name has at most 249 characters in Kafka, so only an invalid name is cut.
       return formatLabelled(`  ${truncateLine(one.topic, 249)}`, column, text, io.width)
     }),
     ...(more === 0 ? [] : [`  and ${formatNumber(more)} more; --all lists them`]),

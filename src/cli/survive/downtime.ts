@@ -12,6 +12,8 @@ function describeTime(ms: number): string {
 
 /** How long a broker may stay down, and what to do after that. A short report leaves out the limit that every cluster has. */
 export function describeDowntime({ downtimeLimits }: Survival, showsAll: boolean, program: string): readonly string[] {
+  // A limit is a `delete.retention.ms` with its compacted topics. It `isDefault` if those are only the internal topics,
+  // with Kafka's default.
   if (downtimeLimits.every(({ isDefault }) => isDefault && !showsAll)) return []
   const limits = downtimeLimits.map(
     ({ ms, topics }) => `${describeTime(ms)} (${formatNames(topics, showsAll ? 500 : 3)})`,

@@ -18,7 +18,10 @@ export interface GateResult {
   readonly suites: readonly JunitInput<SurviveFinding>[]
 }
 
-/** `accept` may also name losses that only a search can find. */
+/**
+ * `accept` may also name losses that only a search can find, which are dropped here. `checkBugId` returns undefined for
+ * a valid id.
+ */
 export function runGate(files: readonly string[], accept: readonly string[], io: Io): GateResult {
   const names = accept.filter((name) => lossNames.includes(name) || checkBugId(name) === undefined)
   const analyses = withPrintableErrors(() => analyzeInputs({ files, ...parseAccepted(names) }))

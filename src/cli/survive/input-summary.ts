@@ -55,6 +55,7 @@ export function formatInputSummary(reading: InputSummary, showsAll: boolean, io:
 function formatUsedSettings(taken: readonly UsedSetting[], isWhole: boolean): string {
   const topics = new Set(taken.flatMap(({ topic }) => topic ?? [])).size
   const isCounted = !isWhole && topics > 2
+  // A setting from a running cluster has the line 0.
   const texts = taken
     .filter(({ topic }) => !isCounted || topic === undefined)
     .sort((a, b) => a.line - b.line)

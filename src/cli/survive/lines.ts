@@ -20,7 +20,7 @@ import {
   searchesAllOrders,
 } from "./verdicts.ts"
 
-/** The title breaks between its parts only. */
+/** The title breaks only between its parts, so the spaces within a part are hidden from `wrapText` as zero bytes. */
 const formatTitleLines = (title: string, width: number): readonly string[] =>
   wrapText(title.replaceAll(/(?<!·) /g, "\0"), width, "", "  ").map((line) => line.replaceAll("\0", " "))
 

@@ -32,7 +32,7 @@ export const isUnavoidable = (fails: string): boolean => fails === brokersWithou
 
 export const isAlarming = (cell: string): boolean => cell === "STOP" || cell === "LOST"
 
-/** The same heads in two lines, for a narrow terminal. */
+/** The heads in two lines, for a narrow terminal. */
 const narrowHeads = [
   ["", "acks=all", "", "new", "acked", "consumer", "trans-"],
   ["What fails", "writes", "reads", "topics", "records", "groups", "actions"],

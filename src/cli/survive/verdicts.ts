@@ -195,7 +195,7 @@ const noLoss: Readonly<Record<LossKind, string>> = {
 /** Whether all event orders are searched for this kind of loss. The other kinds try one fixed timeline. */
 export const searchesAllOrders = (kind: LossKind | undefined): boolean => kind === "failures" || kind === "lostDisk"
 
-/** A write, a failure and a return. */
+/** The fewest events that can lose a record: a write, a failure and a return. */
 const shortestLossLength = 3
 
 /**

@@ -13,6 +13,8 @@ export function drawCounterexample(
   html: string | undefined,
   io: Io,
 ): void {
+  // A violation is a difference between the implementation and the model. Only the subject `nodes` has messages to
+  // draw.
   if (difference?.run.subject !== "nodes") {
     io.err(`note: --${form ?? "html"}: no rule is violated, so there is nothing to draw`)
     return

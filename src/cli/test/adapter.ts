@@ -18,7 +18,7 @@ import { adapterFlags } from "./arguments.ts"
 
 const sharedFlags = ["runs", "seed", "timeout", "replay", "known", "save", "budget", "html", "junit", "json", "verbose"]
 
-/** One thread drives all copies of the program. Shards go beyond that. */
+/** The most copies of the program, because one thread drives them all. To go beyond that, a user runs shards. */
 const workersMax = 64
 
 /** `quorate test --adapter -- COMMAND`: whether the user's system does what the model does. */

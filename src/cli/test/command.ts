@@ -18,6 +18,7 @@ export function test(
   const { values, positionals } = parseTestArguments(args)
   if (values.help === true) return help(testHelp)
   if (values.adapter === true || testServer === undefined) {
+    // The command must be all that follows `--`, so that word must stand right before the positional arguments.
     if (positionals.length === 0 || args.at(-positionals.length - 1) !== "--")
       throw new QuorateError(
         "USAGE",

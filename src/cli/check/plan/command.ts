@@ -47,6 +47,7 @@ export function checkPlans(
       folder,
     })
     const shouldStop = (): boolean => io.isInterrupted() || io.now() - started > (budget ?? Number.POSITIVE_INFINITY)
+    // In a plan, `--runs` counts the runs in which a failure comes between two messages.
     const races = isEndless ? Number.POSITIVE_INFINITY : run.runs
     const checked = checkPlan(document, {
       systems,
@@ -88,10 +89,14 @@ export function checkPlans(
   return io.isInterrupted() ? exitInterrupted : pickWorstExitCode(reports.map(({ verdict }) => exitCodes[verdict]))
 }
 
-/** A requirement that has no violation in the report may still have one at a later step. */
+/**
+ * The JUnit cases that pass. A failed check lists none, because a requirement without a violation in the report may
+ * still have one at a later step.
+ */
 const listCases = ({ report }: PlanCheck) =>
   markOf(report.verdict) === "✓" ? planRequirements.map((name) => ({ name })) : []
 
+/** Replaces a plan's own cluster with these files, and so drops the keys that describe it. */
 function withCluster(document: SpecDocument, files: readonly string[]): SpecDocument {
   const {
     model: _,

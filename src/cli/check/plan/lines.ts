@@ -29,6 +29,7 @@ export function formatPlanCheck(
   const { strong, good, bad } = createStyles(io)
   const [first] = report.violations
   const mark = markOf(report.verdict)
+  // The proposal of a safer plan: `says` has its sentences, and `lines` the plan itself.
   const safer = describeSaferPlan(checked)
   const describe = (run: ReturnType<typeof describeViolations>[number]): readonly string[] => {
     const path = saved[report.violations.indexOf(run.first)]
@@ -76,7 +77,9 @@ function formatCosts(
   io: Io,
 ): readonly string[] {
   if (failures.length === 0) return []
+  // The line that counts the omitted steps takes a row itself, so up to two more steps are shown instead.
   const steps = isVerbose || plan.steps.length <= rowsMax + 2 ? plan.steps : plan.steps.slice(0, rowsMax)
+  // The step with the number 0 is the start, before the plan has done anything, and shows no number.
   const labels = steps.map(({ number, text }) => truncateLine(`${String(number || "").padStart(3)} ${text}`, 44))
   const width = Math.max(...labels.map(({ length }) => length), "    Step".length) + 2
   const rows = labels.flatMap((label, at) => {

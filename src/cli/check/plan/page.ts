@@ -28,6 +28,10 @@ export function buildPlanPage(checked: PlanCheck): PlanPage {
   const { document, about = "A change plan" } = plan.cluster.file
   const timelines: SurvivalTimeline[] = []
   const drawn = new Map<EventNode, Omit<SurvivalTimelineStep, "number">>()
+  /**
+   * Adds the run up to `last` to the timelines, and returns its index there. A node is the cluster after some events,
+   * and `model` is a slice: the cluster as far as one partition depends on it.
+   */
   function tell(
     model: SliceModel,
     last: EventNode,
@@ -49,6 +53,8 @@ export function buildPlanPage(checked: PlanCheck): PlanPage {
   }
   const findings = report.violations.map((finding) => {
     const [says = "", ...remedies] = describeFinding(finding)
+    // A harm is a violated requirement on a `placement`, which is a group of partitions with the same settings and
+    // brokers.
     const harm = harms.find(
       ({ placement, requirement }) =>
         requirement === finding.property && placement.name === (finding.partition ?? placement.name),
@@ -63,12 +69,15 @@ export function buildPlanPage(checked: PlanCheck): PlanPage {
       timeline: tell(model, last, slice.partition, { says: "The shortest run", ending: says, isBad: true }),
     }
   })
+  /** Adds the timeline of a cost's example, and returns its index, or null if it gets none. */
   function tellCost(cost: Cost, step: string): number | null {
     const { failure, placement } = cost.example
     if (failure === undefined || timelines.length >= timelinesMax) return null
     const runs = listRunsOf(plan, cost.example, cache)
     const loss = runs.withFailure(failure.trial)?.find(({ requirement }) => requirement === "no-loss")?.run
     const hit = runs.inject(failure.trial)
+    // A run that loses a record is preferred. Any other ends right after the failure (`hit`), unless the failure costs
+    // nothing. Then it goes on until the failed server has returned (`finish`).
     const run = loss ?? (hit && cost.breaches.length === 0 ? finish(hit) : hit)
     const says = `${nameFailure(failure)} at ${step}, for ${placement.name} on brokers ${placement.replicas}`
     return run

@@ -25,6 +25,11 @@ import { propertiesNamed } from "./checks.ts"
 /** Returns the scenario to search, with the user's replaced fields and the `added` properties in its `system`. */
 export function applyChanges(caller: string, given: Scenario, added: readonly Property<object>[]): Scenario {
   checkKeys(caller, given)
+  if (Array.isArray(added) && added.some((one: unknown) => typeof one === "string"))
+    throw new QuorateError(
+      "USAGE",
+      `${caller}: the option properties adds your own properties. To select some by name, write properties in the scenario or the setup`,
+    )
   checkProperties(added)
   checkProperties([...given.properties, ...added])
   const document = createDocument(given, caller)

@@ -82,6 +82,13 @@ test("a pass says which setups were searched", () => {
   expect(notes?.[0]).toBe('Searched {"model":"zookeeper","config":{"servers":3}} with 10 runs')
 })
 
+test("the line that a missed goal prints works in generated setups, and is refused in the options", () => {
+  const properties = ["all", "except an-election-is-refused", "except an-old-zookeeper-leader-lingers"]
+  const setups = clusterSetups({ model: "zookeeper", properties } as never, { voters: [3, 3] })
+  expect(assertScenario(setups, { runs: 30 }).verdict).toBe("passed")
+  expect(() => assertScenario({ model: "zookeeper" }, { properties } as never)).toThrow("in the scenario or the setup")
+})
+
 test("a doubt in one setup fails the test", () => {
   const sizes = fc.constantFrom(0, 1).map((clients) => {
     const kafka = { clients, brokers: 3 - clients, "replication.factor": 2 }

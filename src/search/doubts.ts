@@ -80,7 +80,7 @@ export function describeDoubt(doubt: Doubt): string {
     case "unreachedGoal":
       return `it never reached the goal ${doubt.name}. Allow the faults that it needs, or make more runs`
     case "unreachedGoals":
-      return `it never reached ${formatCount(doubt.names.length, "goal")}. Make more runs, or leave their number to the search. To require less, write: properties: ["${doubt.entries.join('", "')}"]`
+      return `it never reached ${formatCount(doubt.names.length, "goal")}. Make more runs, or leave their number to the search. To require less, write in the scenario or the setup: properties: ["${doubt.entries.join('", "')}"]`
     case "weakInternalTopic":
       return `the runs do not show what one lost disk can cost ${doubt.name}: ${weakSettings[doubt.loss].says}. Use ${weakSettings[doubt.loss].fix} for that topic. To accept it, add: ${acceptLoss(doubt.loss)}`
     case "leadsTo":

@@ -3,6 +3,7 @@
 import type { RandomSource } from "../../engine/random/generate/picker.ts"
 import { createArbitrary, type Drawn, type PortableArbitrary } from "../../engine/random/portable-arbitrary.ts"
 import { withValue } from "../../formats/spec/profiled-config.ts"
+import { startsFromAll } from "../../formats/spec/property-names.ts"
 import { recommendedSettings } from "../../model/broker/known-settings/defaults.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { checkOptionNames } from "../../support/known-options.ts"
@@ -142,8 +143,10 @@ function narrowRanges(wanted: Varying, given: SizeRanges, check: (sizes: Sizes) 
 }
 
 function checkSetup({ value, context }: Drawn<SimulationSetup, Sizes>): void {
+  // Only a search understands `all` and `except NAME`, and it checks those names itself.
+  const properties = value.properties?.filter((one) => typeof one !== "string" || !startsFromAll([one]))
   try {
-    prepare(value, noExtras)
+    prepare({ ...value, ...(properties && { properties }) }, noExtras)
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error
     const sizes = Object.entries(context).map((pair) => pair.join(" "))

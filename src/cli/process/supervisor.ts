@@ -54,6 +54,7 @@ export function supervise(
     stopCode = stopExitCodes[signal]
     Atomics.store(new Int32Array(interrupted), 0, 1)
     output.err(signal === "SIGINT" ? "stopping; Ctrl-C again ends at once" : `stopping, because of ${signal}`)
+    // If the command does not stop, this ends it. `onStop` says how long it may take, and `findBlocker` names the user's code that holds it up.
     void endInTime(worker, argv, signal, {
       onStop: command?.onStop,
       isOver: () => isOver,
@@ -78,6 +79,7 @@ export function supervise(
     stdin: command?.input === "console",
   })
   forwardInput(worker)
+  // A command that starts servers also stops when the npm process that has started it ends.
   // Unlike a second SIGTERM, SIGHUP never cuts short a shutdown that has already begun.
   if (command?.followsLauncher)
     void import("./launcher.ts").then(({ onLauncherExit }) => onLauncherExit(() => process.kill(process.pid, "SIGHUP")))
@@ -85,6 +87,8 @@ export function supervise(
   worker.on("message", (message: WorkerMessage | ModuleMessage) => {
     if (hasModuleFailed) return
     hasResults ||= message.kind === "out"
+    // `search` asks for the threads of an exhaustive search, and `runs` for those of random runs. `settled` comes before `exit`:
+    // the exit code is final, so the process may end early if nobody reads its output any more.
     if ("line" in message) output[message.kind](message.line)
     else if (message.kind === "search") searchThreads.start(message.job, message.threads)
     else if (message.kind === "runs") searchThreads.startRuns(message.job, message.ports, noteFailure)

@@ -57,6 +57,7 @@ export interface RowModel<S extends object> {
 /** How a search divides the state and the choices. By default, the state splits as `splitsOf` says. */
 export interface RowSplits {
   readonly splits?: Splits | undefined
+  /** Cuts the choices of an action into ranges, each of which is memoized on its own. By default, they are one range. */
   readonly choiceBounds?: ChoiceBounds | undefined
 }
 

@@ -2,7 +2,9 @@
 import type { ClusterCollector } from "./cluster-collector.ts"
 import type { TerminalTranscript } from "./transcript.ts"
 
+/** Matches `kafka-1:9092 (id: 1 rack: east isFenced: false) -> (`. */
 const versionsLine = /^\S+:\d+ \(id: (\d{1,10}) rack: (.{1,255}?)(?: isFenced: (true|false))?\)(?: ->(.*))?$/
+/** Matches `1  kafka-1  9092  east  unfenced  broker`. */
 const endpointRow = /^(\d{1,10})\s+\S+\s+\d{1,5}\s+(\S.{0,255}?)\s+(?:(fenced|unfenced)\s+)?(broker|controller)$/
 
 /** Reads the current line if it names a node in `kafka-broker-api-versions` or in `kafka-cluster list-endpoints`. */
@@ -10,6 +12,7 @@ export function readBrokerList(lines: TerminalTranscript, collector: ClusterColl
   if (/^\S+:\d+ \(id: \d/.test(lines.current)) return readVersions(lines, collector)
   if (!/^\d+\s+\S+\s+\d+\s/.test(lines.current)) return false
   const { place } = lines
+  // A terminal can wrap a line at a space, which is then lost. The replacements here and in `readVersions` put it back.
   const row = lines.unwrapped(
     (text) => endpointRow.exec(text.replaceAll(/\s+/g, " ").replace("fencedbroker", "fenced broker")) ?? undefined,
     (next) => /^[a-z ]+$/.test(next),
@@ -20,8 +23,10 @@ export function readBrokerList(lines: TerminalTranscript, collector: ClusterColl
   }
   const [, id, rack = "null", state, role] = row
   const node = { id: Number(id), ...place, ...(rack !== "null" && { rack }) }
+  // The list shows that a controller has registered, but not that it runs.
   if (role === "controller") collector.registered.set(node.id, { ...node, role: "controller" })
   else collector.process({ ...node, role: "broker", isUp: state !== "fenced" })
+  // Only KRaft lists these, so the line is evidence of the mode.
   if (state === "fenced" || role === "controller") collector.kraft ??= place
   return true
 }

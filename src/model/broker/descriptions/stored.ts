@@ -28,9 +28,11 @@ export function describeTopicChange(
   const who = `topic ${topic}`
   const was = old.topics[topic]
   const is = now.topics[topic]
+  // ZooKeeper mode marks a topic before it deletes it, and KRaft deletes it in one step. Otherwise its metadata was lost.
   if (is === undefined)
     return selectWhere([was, { who, does: was?.isBeingDeleted || action === "DeleteTopic" ? "is deleted" : "is gone" }])
   const [had, has] = [was, is].map((one) => findAssigned(one, indexOf(partition))?.join())
+  // The target is the replica list that the partition has once its reassignment is complete.
   const target = findStoredPartition(now, partition)?.target.join() ?? has
   return selectWhere(
     [was === undefined, { who, does: "is created" }],
@@ -72,6 +74,7 @@ function describeElection(
   let from = ""
   if (isOutside) from = was.elr?.includes(leader) ? " from the ELR" : " from outside the ISR"
   const who = `broker ${leader}`
+  // An election raises the epoch. So this is no election, but a write or a loss that has replaced the stored state.
   if (was !== undefined && leaderEpoch <= was.leaderEpoch)
     return [{ who, does: `is stored as the leader, with epoch ${leaderEpoch}` }]
   const implies = [`${who} becomes the leader in epoch ${leaderEpoch}`, `${who} joins the ISR`]

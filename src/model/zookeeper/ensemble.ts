@@ -1,6 +1,7 @@
 import { listSubsets } from "../member-lists.ts"
 import type { ProcessName } from "../network/state.ts"
 import type { Rules } from "../rules.ts"
+import { upTo } from "../up-to.ts"
 import type { ZooKeeperBehaviour } from "./behaviour/index.ts"
 import { readVoterWeights } from "./groups.ts"
 import { includesQuorum, mayLead, type VotersById } from "./quorums.ts"
@@ -31,7 +32,7 @@ export function getVoters({ servers, behaviour }: Pick<EnsembleSetup, "servers" 
   if (found?.size === servers) return found.seated
   const voterWeights = readVoterWeights(behaviour)
   const votersById = Object.fromEntries(
-    serverIds(servers).map((id) => [id, { ...(voterWeights?.[id] && { seat: voterWeights[id] }) }]),
+    upTo(servers).map((id) => [id, { ...(voterWeights?.[id] && { seat: voterWeights[id] }) }]),
   )
   known.set(behaviour, { size: servers, seated: votersById })
   return votersById
@@ -46,10 +47,10 @@ export function listElections({
 }: EnsembleSetup): readonly ElectionResult[] {
   const isAnySet = hasOwnLists || replacedRules?.zabElectionQuorum !== undefined
   const votersById = getVoters({ servers, behaviour })
-  return serverIds(servers)
+  return upTo(servers)
     .filter((leader) => mayLead(votersById, leader))
     .flatMap((leader) =>
-      listSubsets(serverIds(servers))
+      listSubsets(upTo(servers))
         .filter((voters) => voters.includes(leader))
         .filter(
           (voters) => isAnySet || includesQuorum(votersById, behaviour.electionQuorum, (id) => voters.includes(id)),
@@ -60,10 +61,8 @@ export function listElections({
 
 /** The servers that clients can connect to. Observers exist only with `grain: zab` and `grain: server`. */
 export const servingIds = ({ servers, behaviour }: Pick<EnsembleSetup, "servers" | "behaviour">): readonly number[] =>
-  serverIds(behaviour.grain === "atomic" ? servers : servers + behaviour.observers)
-
-export const serverIds = (count: number): readonly number[] => Array.from({ length: count }, (_, i) => i + 1)
+  upTo(behaviour.grain === "atomic" ? servers : servers + behaviour.observers)
 
 /** Every voter, as a choice of an action. */
-export const eachServer = ({ servers }: EnsembleSetup): readonly { readonly server: number }[] =>
-  serverIds(servers).map((server) => ({ server }))
+export const eachVoter = ({ servers }: EnsembleSetup): readonly { readonly server: number }[] =>
+  upTo(servers).map((server) => ({ server }))

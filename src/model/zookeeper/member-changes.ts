@@ -5,9 +5,10 @@
 import { type Action, action } from "../../engine/model.ts"
 import { hasBudget, toBudgets } from "../budgets.ts"
 import { listMemberChoices, type MemberList } from "../member-lists.ts"
+import { upTo } from "../up-to.ts"
 import { crash, start } from "./atomic/lifecycle.ts"
 import type { ZooKeeperConfig } from "./config.ts"
-import { type EnsembleSetup, serverIds } from "./ensemble.ts"
+import { type EnsembleSetup } from "./ensemble.ts"
 import { recordMemberChange } from "./fault-history.ts"
 import { initialServers } from "./initial.ts"
 import { stoppedServer } from "./new-servers.ts"
@@ -28,7 +29,7 @@ export const countVoters = (config: Given): number =>
 
 /** The servers at rest, each with the same list. Servers that only the new list has are stopped, and their disks are empty. */
 export function serversWithLists(config: Given, tree: DataTree): Record<number, ZkServer> {
-  const members = serverIds(config.servers)
+  const members = upTo(config.servers)
   const running = initialServers(config.servers, tree, config.zookeeper)
   const all = Object.entries(initialServers(countVoters(config), tree, config.zookeeper))
   return Object.fromEntries(
@@ -48,7 +49,7 @@ export const restartWithMembers = (
     kind: "fault",
     spends: "memberChanges",
     cites: ["zookeeper.member-lists"],
-    choices: listMemberChoices(serverIds(ensemble.servers), rolledOut).map(([server, members]) => ({
+    choices: listMemberChoices(upTo(ensemble.servers), rolledOut).map(([server, members]) => ({
       server,
       members,
     })),

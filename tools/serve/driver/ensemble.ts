@@ -1,6 +1,7 @@
 import type { Action } from "../../../src/engine/model.ts"
 import { listSteps } from "../../../src/engine/walk.ts"
 import { linkName } from "../../../src/model/network/state.ts"
+import { upTo } from "../../../src/model/up-to.ts"
 import { commit } from "../../../src/model/zookeeper/atomic/broadcast.ts"
 import {
   electLeader,
@@ -13,7 +14,7 @@ import { applyCommitted } from "../../../src/model/zookeeper/atomic/requests.ts"
 import { serveConnect } from "../../../src/model/zookeeper/atomic/serve-connect.ts"
 import { defaultZooKeeperBehaviour as behaviour } from "../../../src/model/zookeeper/behaviour/index.ts"
 import type { Zxid } from "../../../src/model/zookeeper/data/zxid.ts"
-import { type EnsembleSetup, serverIds } from "../../../src/model/zookeeper/ensemble.ts"
+import { type EnsembleSetup } from "../../../src/model/zookeeper/ensemble.ts"
 import { leaderFor, leaderServer } from "../../../src/model/zookeeper/leaders.ts"
 import type { ZkMessage } from "../../../src/model/zookeeper/messages.ts"
 import {
@@ -54,7 +55,7 @@ export class EnsembleDriver {
 
   constructor(servers: number, admits: TxnAdmissionCheck) {
     const ensemble: EnsembleSetup = { servers, clients: [], behaviour }
-    this.ids = serverIds(servers)
+    this.ids = upTo(servers)
     this.state = createServedState(ensemble)
     this.#steps = [applyCommitted, followerLeaves, leaderStepsDown, followerJoins, electLeader].map((of) =>
       of(ensemble),

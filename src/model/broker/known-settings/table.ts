@@ -5,6 +5,8 @@
 // 2. The rows cover spec/settings/broker.tsv and topic.tsv, and the settings of the Java producer and consumer.
 // 3. A reason is true for scenarios and for incidents, so it names neither a budget nor an event.
 
+import { splitWords } from "../../schedule.ts"
+
 /** Why a model does not read a setting. */
 export interface UnusedSetting {
   /** Whether a real cluster can end differently with another value. */
@@ -18,15 +20,13 @@ export interface SettingRow {
   readonly unused?: UnusedSetting
 }
 
-const split = (names: string): readonly string[] => names.trim().split(/\s+/)
-
-const modelled = (names: string): readonly SettingRow[] => split(names).map((name) => ({ name }))
+const modelled = (names: string): readonly SettingRow[] => splitWords(names).map((name) => ({ name }))
 
 const harmless = (names: string): readonly SettingRow[] =>
-  split(names).map((name) => ({ name, unused: { matters: false, because: "it cannot change the result" } }))
+  splitWords(names).map((name) => ({ name, unused: { matters: false, because: "it cannot change the result" } }))
 
 const notModelled = (because: string, names: string): readonly SettingRow[] =>
-  split(names).map((name) => ({ name, unused: { matters: true, because } }))
+  splitWords(names).map((name) => ({ name, unused: { matters: true, because } }))
 
 const noClock = "the model has no clock"
 const noRetention = "records are deleted regardless of their age and size"

@@ -1,5 +1,6 @@
 import type { Draft } from "immer"
 import type { Components } from "../../../engine/model.ts"
+import { upTo } from "../../up-to.ts"
 import type { KraftConfig } from "./config.ts"
 import { channelOf, type FetchRequest, type MessageBag, messageTypes } from "./messages.ts"
 
@@ -52,8 +53,7 @@ export const kraftComponents: Components<KraftState> = {
   restartCtr: "one",
 }
 
-export const serverIds = ({ servers }: Pick<KraftConfig, "servers">): readonly KraftServerId[] =>
-  Array.from({ length: servers }, (_, index) => index + 1)
+export const serverIds = ({ servers }: Pick<KraftConfig, "servers">): readonly KraftServerId[] => upTo(servers)
 
 export const othersThan = (config: Pick<KraftConfig, "servers">, id: KraftServerId): readonly KraftServerId[] =>
   serverIds(config).filter((other) => other !== id)

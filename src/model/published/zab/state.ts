@@ -1,5 +1,6 @@
 import type { Draft } from "immer"
 import type { Components } from "../../../engine/model.ts"
+import { upTo } from "../../up-to.ts"
 import type { Zxid } from "../../zookeeper/data/zxid.ts"
 import type { ZabConfig } from "./config.ts"
 import { channelName, type ZabMessage } from "./messages.ts"
@@ -99,8 +100,7 @@ export const zabComponents: Components<ZabState> = {
   violatedInvariants: "each",
 }
 
-export const serverIds = ({ servers }: Pick<ZabConfig, "servers">): readonly ZabServerId[] =>
-  Array.from({ length: servers }, (_, index) => index + 1)
+export const serverIds = ({ servers }: Pick<ZabConfig, "servers">): readonly ZabServerId[] => upTo(servers)
 
 /** A server by its id, from a state or from a draft. */
 export const serverIn = <S>({ servers }: { readonly servers: Readonly<Record<ZabServerId, S>> }, id: ZabServerId): S =>

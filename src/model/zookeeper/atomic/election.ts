@@ -8,17 +8,11 @@ import { type Action, action } from "../../../engine/model.ts"
 import { invariant } from "../../../support/errors.ts"
 import { applyRule } from "../../apply-rule.ts"
 import { connected } from "../../network/channels.ts"
+import { upTo } from "../../up-to.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { fromDraft } from "../data/tree.ts"
 import { zxid } from "../data/zxid.ts"
-import {
-  type ElectionResult,
-  type EnsembleSetup,
-  eachServer,
-  getVoters,
-  listElections,
-  serverIds,
-} from "../ensemble.ts"
+import { type ElectionResult, type EnsembleSetup, eachVoter, getVoters, listElections } from "../ensemble.ts"
 import { recordNewLeader } from "../fault-history.ts"
 import { isInTouch, isSupported } from "../leaders.ts"
 import { hasQuorum, keepsQuorum, listsMember, mayLead } from "../quorums.ts"
@@ -90,7 +84,7 @@ function isElectedByLists(
   votes: (id: number) => boolean,
 ): boolean {
   const { servers, links } = state
-  const inReach = (ensemble.behaviour.electors === "anyQuorum" ? voters : serverIds(ensemble.servers)).filter(
+  const inReach = (ensemble.behaviour.electors === "anyQuorum" ? voters : upTo(ensemble.servers)).filter(
     (id) => votes(id) && connected(links, serverProcess(id), serverProcess(leader)),
   )
   const better = inReach.filter((id) => beats(state, ensemble, id, leader))
@@ -109,7 +103,7 @@ const findsLeader = (state: ZooKeeperView, ensemble: EnsembleSetup, id: number, 
 
 /** A looking server joins a leader that already has a quorum, unless it has accepted a later epoch. */
 export function followerJoins(ensemble: EnsembleSetup): Action<ZooKeeperState> {
-  const ids = serverIds(ensemble.servers)
+  const ids = upTo(ensemble.servers)
   return action<ZooKeeperState, { server: number; leader: number }>("FollowerJoins", {
     kind: "protocol",
     cites: ["zookeeper.synchronisation", "zookeeper.stale-leader-refused"],
@@ -141,7 +135,7 @@ export const followerLeaves = (ensemble: EnsembleSetup): Action<ZooKeeperState> 
   action<ZooKeeperState, { server: number }>("FollowerLeaves", {
     kind: "protocol",
     cites: ["zookeeper.follower-loses-leader"],
-    choices: eachServer(ensemble),
+    choices: eachVoter(ensemble),
     guard: (state, { server: id }) => {
       const server = state.servers[id]
       if (!server?.up || server.role !== "following") return false
@@ -158,7 +152,7 @@ export const leaderStepsDown = (ensemble: EnsembleSetup): Action<ZooKeeperState>
   action<ZooKeeperState, { server: number }>("LeaderStepsDown", {
     kind: "protocol",
     cites: ["zookeeper.leader-loses-quorum", "zookeeper.zxid-rollover"],
-    choices: eachServer(ensemble),
+    choices: eachVoter(ensemble),
     guard: (state, { server: id }) => {
       const server = state.servers[id]
       if (!server?.up || server.role !== "leading") return false

@@ -1,8 +1,9 @@
 import { type Action, action } from "../../../engine/model.ts"
 import { invariant } from "../../../support/errors.ts"
 import { receive } from "../../network/channels.ts"
+import { upTo } from "../../up-to.ts"
 import { fromDraft } from "../data/tree.ts"
-import { type EnsembleSetup, eachServer, serverIds } from "../ensemble.ts"
+import { type EnsembleSetup, eachVoter } from "../ensemble.ts"
 import { isInTouch, leaderFor } from "../leaders.ts"
 import type { ZkMessage } from "../messages.ts"
 import { applyToServer } from "../serving/apply-transaction.ts"
@@ -44,7 +45,7 @@ export const serveRequest = (ensemble: EnsembleSetup): Action<ZooKeeperState> =>
       "zookeeper.watch-reconnect",
       "quorum.majority",
     ],
-    choices: serverIds(ensemble.servers).flatMap((server) => ensemble.clients.map((client) => ({ server, client }))),
+    choices: upTo(ensemble.servers).flatMap((server) => ensemble.clients.map((client) => ({ server, client }))),
     guard: (state, { server, client }) => {
       const message = nextMessage(state, server, client)
       return message !== undefined && (isReadOnly(message) || leaderFor(state, server) !== null)
@@ -65,7 +66,7 @@ export const applyCommitted = (ensemble: EnsembleSetup): Action<ZooKeeperState> 
   action<ZooKeeperState, { server: number }>("ApplyCommitted", {
     kind: "protocol",
     cites: ["zookeeper.apply", "zookeeper.commit-order", "zookeeper.watch-triggers"],
-    choices: eachServer(ensemble),
+    choices: eachVoter(ensemble),
     guard: (state, { server: id }) => {
       const server = state.servers[id]
       if (!server?.up || server.role !== "following" || server.leader === null) return false

@@ -1,10 +1,12 @@
 /** The rules of fast leader election in older releases. Each is off unless the configuration chooses it. */
-import { type EnsembleSetup, serverIds } from "../ensemble.ts"
+
+import { upTo } from "../../up-to.ts"
+import { type EnsembleSetup } from "../ensemble.ts"
 import type { Election, ReceivedVote } from "./state.ts"
 
 /** A server ended its election once it had a vote from every voter, even if the votes named different leaders. */
 export const endsOnceAllHaveVoted = ({ behaviour, servers }: EnsembleSetup, received: Election["received"]): boolean =>
-  behaviour.electionEnd === "everybody" && serverIds(servers).every((id) => received[id] !== undefined)
+  behaviour.electionEnd === "everybody" && upTo(servers).every((id) => received[id] !== undefined)
 
 /** Such a server also joined any leader of its round without counting votes. */
 export const endsWithAnyLeader = ({ behaviour }: EnsembleSetup, { state }: ReceivedVote): boolean =>

@@ -1,7 +1,8 @@
 import { castDraft } from "immer"
 import { linkName } from "../../network/state.ts"
+import { upTo } from "../../up-to.ts"
 import { fromDraft } from "../data/tree.ts"
-import { type EnsembleSetup, serverIds } from "../ensemble.ts"
+import { type EnsembleSetup } from "../ensemble.ts"
 import { hasVote } from "../servers.ts"
 import { serverProcess, type ZooKeeperDraft, type ZooKeeperView } from "../state.ts"
 import { type Elector, newElection, notificationOf, processNotification, replyTo } from "./election.ts"
@@ -45,7 +46,7 @@ export function beginElection(
 }
 
 function sendVote(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number, election: Election): void {
-  for (const to of serverIds(ensemble.servers))
+  for (const to of upTo(ensemble.servers))
     if (to !== id) sendNotification(draft, ensemble, id, to, notificationOf(election))
 }
 

@@ -1,12 +1,12 @@
 import { invariant } from "../../../support/errors.ts"
-import { type EnsembleSetup, getVoters, serverIds } from "../ensemble.ts"
+import { upTo } from "../../up-to.ts"
+import { type EnsembleSetup, getVoters } from "../ensemble.ts"
 import { hasQuorum, type QuorumKind } from "../quorums.ts"
 import type { ZkTxn, ZooKeeperDraft, ZooKeeperView } from "../state.ts"
 import type { Peer } from "./state.ts"
 
 /** Every server of an ensemble: the voters, then the observers. */
-export const peerIds = ({ servers, behaviour }: EnsembleSetup): readonly number[] =>
-  serverIds(servers + behaviour.observers)
+export const peerIds = ({ servers, behaviour }: EnsembleSetup): readonly number[] => upTo(servers + behaviour.observers)
 
 /** Whether a server has a vote. Observers have the numbers after those of the voters. */
 export const isVoter = ({ servers }: EnsembleSetup, id: number): boolean => id <= servers

@@ -1,6 +1,7 @@
 import { connected } from "../../network/channels.ts"
 import { type LinkName, linkName } from "../../network/state.ts"
-import { type EnsembleSetup, serverIds } from "../ensemble.ts"
+import { upTo } from "../../up-to.ts"
+import { type EnsembleSetup } from "../ensemble.ts"
 import { serverProcess, type ZooKeeperDraft, type ZooKeeperView } from "../state.ts"
 
 /** The connection that carries the votes of two servers, among the links of the state. Only a scenario that can lose it lists it. */
@@ -37,4 +38,4 @@ function isNeverCalledBack({ peers }: ZooKeeperView, { behaviour }: EnsembleSetu
 /** A server opened one connection after another, so a server that did not respond held up all its votes (ZOOKEEPER-3756). */
 const waitsForAnotherServer = ({ links }: ZooKeeperView, { behaviour, servers }: EnsembleSetup, id: number): boolean =>
   behaviour.electionConnections === "oneAfterAnother" &&
-  serverIds(servers).some((other) => other !== id && !connected(links, serverProcess(id), serverProcess(other)))
+  upTo(servers).some((other) => other !== id && !connected(links, serverProcess(id), serverProcess(other)))

@@ -3,8 +3,9 @@ import { type Action, action } from "../../../../engine/model.ts"
 import { invariant } from "../../../../support/errors.ts"
 import { receive } from "../../../network/channels.ts"
 import { linkName } from "../../../network/state.ts"
+import { upTo } from "../../../up-to.ts"
 import { fromDraft } from "../../data/tree.ts"
-import { type EnsembleSetup, serverIds } from "../../ensemble.ts"
+import { type EnsembleSetup } from "../../ensemble.ts"
 import { serverProcess, type ZooKeeperDraft, type ZooKeeperState, type ZooKeeperView } from "../../state.ts"
 import { beginLeading } from "../discovery.ts"
 import { isBetter, mayDecide, notificationOf, processNotification, replyTo } from "../election.ts"
@@ -96,7 +97,7 @@ export const electionActions = (ensemble: EnsembleSetup): readonly Action<ZooKee
 
 /** Whether no voter can end its election or learn anything from another one, so that only a timeout changes the votes. */
 export function isElectionStalled(state: ZooKeeperView, ensemble: EnsembleSetup): boolean {
-  const voters = serverIds(ensemble.servers)
+  const voters = upTo(ensemble.servers)
   if (voters.some((id) => isDecided(state, id) || hasUncountedQuorum(state, ensemble, id))) return false
   const hasNews = (from: number, to: number): boolean =>
     arriving(state, ensemble, from, to) !== undefined || isResendUseful(state, ensemble, { from, to })
@@ -145,7 +146,7 @@ const isDecided = (state: ZooKeeperView, id: number): boolean => electionOf(stat
 function awaitsBetter(state: ZooKeeperView, ensemble: EnsembleSetup, id: number): boolean {
   const elector = electorAt(state, ensemble, id)
   const vote = electionOf(state, id)?.vote ?? null
-  return serverIds(ensemble.servers).some((other) => {
+  return upTo(ensemble.servers).some((other) => {
     if (other === id || !state.servers[other]?.up || !carriesVotes(state, ensemble, other, id)) return false
     const votes = [electionOf(state, other)?.vote, peekNotification(state, other, id)?.vote]
     return votes.some((one) => one != null && isBetter(elector, one, vote))

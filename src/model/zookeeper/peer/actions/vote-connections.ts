@@ -1,5 +1,6 @@
 import { type Action, action } from "../../../../engine/model.ts"
-import { type EnsembleSetup, serverIds } from "../../ensemble.ts"
+import { upTo } from "../../../up-to.ts"
+import { type EnsembleSetup } from "../../ensemble.ts"
 import type { ZooKeeperState } from "../../state.ts"
 import { usesNotifications } from "../notifications.ts"
 import { voteConnection } from "../vote-connections.ts"
@@ -10,7 +11,7 @@ interface Pair {
 }
 
 const pairsOf = ({ servers }: EnsembleSetup): readonly Pair[] =>
-  serverIds(servers).flatMap((a) => serverIds(a - 1).map((b) => ({ server: b, other: a })))
+  upTo(servers).flatMap((a) => upTo(a - 1).map((b) => ({ server: b, other: a })))
 
 /** The connections for votes that can die unnoticed, as links that work. */
 export const voteConnections = (ensemble: EnsembleSetup): Readonly<Record<string, boolean>> =>

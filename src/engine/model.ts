@@ -86,6 +86,10 @@ export const isOutOfBudget = ({ spends }: { readonly spends?: string }, state: u
 /** Whether an action has any choice. It has none where its model lacks the processes or the settings for it. */
 export const hasChoices = <S>({ choices }: Action<S>): boolean => typeof choices === "function" || choices.length > 0
 
+/** The actions in the order of their names. */
+export const sortByName = <S>(actions: readonly Action<S>[]): readonly Action<S>[] =>
+  actions.toSorted((a, b) => (a.name < b.name ? -1 : 1))
+
 /** Whether some step of a model can spend a budget. */
 export const canSpend = <S extends object>({ actions }: Model<S>, budget: string): boolean =>
   actions.some((one) => one.spends === budget && hasChoices(one))

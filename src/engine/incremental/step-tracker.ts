@@ -1,3 +1,4 @@
+import { isFairIn } from "../healing.ts"
 import type { Action, EnabledStep, Model } from "../model.ts"
 import { derivedMax } from "./derived-values.ts"
 import { readerCount, TrackedSteps } from "./enabled-steps.ts"
@@ -52,7 +53,7 @@ export class StepTracker<S extends object> {
   }
 }
 
-const isFair = ({ kind }: { readonly kind: string }): boolean => kind === "protocol" || kind === "healing"
+const isFair = isFairIn({})
 
 /** The number of guards that run without a tracker to list all protocol and healing steps of a state. */
 const countGuards = <S extends object>({ actions }: Model<S>): number =>

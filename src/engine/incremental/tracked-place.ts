@@ -68,7 +68,6 @@ export class TrackedPlace {
     this.split = split
     this.parent = parent
     this.number = tracking.readers.addComponent()
-    this.value = absent
     this.ownValue = this.ownValueOf(initial)
     this.initialHash = this.tracking.hashOf(this.ownValue, this.name)
     this.updateParts(initial, initial)

@@ -4,6 +4,7 @@ import type { EnabledStep } from "../model.ts"
 import { takeEnabledSteps } from "../walk.ts"
 import { checkRun } from "./check/check-run.ts"
 import { generateRun } from "./draw-run.ts"
+import { withText } from "./portable-arbitrary.ts"
 import type { GeneratedRun, Run, RunObserver } from "./run-context.ts"
 import type { RunSetup } from "./run-setup.ts"
 import { confirmShrunk, type ShrunkTrace, shrinkQuickly, shrinkThoroughly } from "./shrink/shrink-trace.ts"
@@ -56,7 +57,7 @@ export class RunArbitrary<S extends object> extends fc.Arbitrary<Run> {
 
   #printable(run: Run): Run {
     const { format } = this.#setup
-    return format ? Object.defineProperty(run, fc.toStringMethod, { value: () => format(run) }) : run
+    return format ? withText(run, () => format(run)) : run
   }
 
   #runValue({ steps, violation }: GeneratedRun<S>, stage: ShrinkStage, shrunkFrom: number): fc.Value<Run> {

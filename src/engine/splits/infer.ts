@@ -11,7 +11,7 @@ import { isObject } from "../data.ts"
 import { draftNodeOf } from "../draft/draft-node.ts"
 import { applyEffect } from "../draft/index.ts"
 import { isRoot } from "../initial-states.ts"
-import type { EnabledStep, Model } from "../model.ts"
+import { type EnabledStep, type Model, sortByName } from "../model.ts"
 import { runEffect } from "../return-values.ts"
 import { newSeededChoice } from "../seeded-choice.ts"
 import { initialState, listEnabledSteps } from "../walk.ts"
@@ -38,7 +38,7 @@ export const splitsOf = <S extends object>(model: Model<S>): Splits =>
 export function makeTrialRuns<S extends object>(model: Model<S>): TrialRuns<S> {
   const initial = initialState(model)
   const root = new ObservedPlace(initial, 0)
-  const actions = model.actions.toSorted((a, b) => (a.name < b.name ? -1 : 1))
+  const actions = sortByName(model.actions)
   const below = newSeededChoice()
   const states: S[] = []
   const steps: EnabledStep<S>[] = []

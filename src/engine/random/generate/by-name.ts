@@ -2,7 +2,7 @@
 // its runs when actions are reordered, or when one is added that is never enabled.
 
 import { mixBits } from "../../memo/hash.ts"
-import type { Action, ActionKind } from "../../model.ts"
+import { type Action, type ActionKind, sortByName } from "../../model.ts"
 import type { RandomSource } from "./picker.ts"
 
 /** An action as a picker knows it. */
@@ -13,10 +13,6 @@ export interface NamedAction {
   /** The hash of its name. */
   readonly hash: number
 }
-
-/** The actions in the order of their names. */
-export const sortByName = <S>(actions: readonly Action<S>[]): readonly Action<S>[] =>
-  actions.toSorted((a, b) => (a.name < b.name ? -1 : 1))
 
 const known = new WeakMap<object, readonly NamedAction[]>()
 

@@ -3,6 +3,7 @@
 
 import { original } from "../../../engine/draft/index.ts"
 import { type Action, type ActionKind, action, type Visible } from "../../../engine/model.ts"
+import { memoizeLast } from "./memoize-last.ts"
 
 /** Returns the next state, or nothing where the step is impossible. */
 type Next<S, C> = (state: S, choice: C) => S | undefined
@@ -17,6 +18,7 @@ export function functionAction<S extends object, C>(
   choices: readonly C[] | ((state: Visible<S>) => Iterable<C>),
   next: Next<S, C>,
 ): Action<S> {
+  // An effect comes right after its guard, and needs the same result.
   const after = memoizeLast(next)
   const made = action<S, C>(name, {
     kind,
@@ -35,12 +37,3 @@ export function functionAction<S extends object, C>(
 /** The function behind an action, if it was defined by one. */
 export const functionOf = <S>(definition: Action<S>): Next<S, unknown> | undefined =>
   functions.get(definition) as unknown as Next<S, unknown> | undefined
-
-/** Remembers the last result, since an effect comes right after its guard. */
-function memoizeLast<S, C>(next: Next<S, C>): Next<S, C> {
-  let last: { readonly state: S; readonly choice: C; readonly result: S | undefined } | undefined
-  return (state, choice) => {
-    if (last?.state !== state || last.choice !== choice) last = { state, choice, result: next(state, choice) }
-    return last.result
-  }
-}

@@ -17,7 +17,7 @@ import { type ReceivedTreeResponse, requestOf, type SentTreeRequest, sendRequest
 import { applyResponse } from "./responses.ts"
 import { changeServer, endSession, expireSession } from "./sessions.ts"
 import { initialState, type VisibleRequest, type VisibleZooKeeper, type VisibleZooKeeperRules } from "./state.ts"
-import { memoizeLast } from "./successors.ts"
+import { memoizeSuccessors } from "./successors.ts"
 import { withPossibleWatch } from "./watches.ts"
 
 export type VisibleZooKeeperConfig = VisibleZooKeeperRules & {
@@ -87,13 +87,13 @@ const actionOf = <C>(name: string, after: (state: VisibleZooKeeper, choice: C) =
   functionAction<VisibleZooKeeper, C>(name, "protocol", [], after)
 
 /** The states after a response, one for each moment at which a server can have given it. */
-export const successorsOfResponse = memoizeLast<ReceivedTreeResponse>((state, received) => {
+export const successorsOfResponse = memoizeSuccessors<ReceivedTreeResponse>((state, received) => {
   const request = requestOf(state, received)
   return request === undefined ? [] : applyResponse(state, request, received.answer)
 })
 
 /** The states after the event of a watch, one for each change that it can have announced. */
-export const successorsOfNotification = memoizeLast<ClientNotification>((state, { client, notice }) =>
+export const successorsOfNotification = memoizeSuccessors<ClientNotification>((state, { client, notice }) =>
   applyNotification(state, client, notice),
 )
 

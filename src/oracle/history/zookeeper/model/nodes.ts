@@ -61,3 +61,5 @@ export function pathsFrom(nodes: VisibleNodes, start: string): readonly ZnodePat
     found.push(nodes.paths[index] as ZnodePath)
   return found
 }
+
+export const childPath = (parent: string, name: string): string => (parent === "/" ? `/${name}` : `${parent}/${name}`)

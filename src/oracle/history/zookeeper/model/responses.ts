@@ -10,7 +10,7 @@ import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import { type AppliedTreeChange, applyWrite, applyWriteBefore, findLaterDeletions } from "./changes.ts"
 import { meets, type NodeFacts, type NodePrecondition, withDates } from "./facts.ts"
 import { findMoments, withMoment } from "./moments.ts"
-import { nodeIn, withNodes } from "./nodes.ts"
+import { childPath, nodeIn, withNodes } from "./nodes.ts"
 import { assignName, placeholderName } from "./numbered-names.ts"
 import {
   isMissing,
@@ -233,7 +233,7 @@ export function listReadPreconditions(
   const facts: NodeFacts = isMissing(response) ? { exists: false } : { exists: true, ...response.node }
   const { children } = response
   if (f !== "children" || children === undefined) return [{ path, facts }]
-  const listed = children.map((name) => (path === "/" ? `/${name}` : `${path}/${name}`))
+  const listed = children.map((name) => childPath(path, name))
   const others = childrenOf(state, path).filter((child) => !listed.includes(child))
   return [
     { path, facts },

@@ -140,5 +140,5 @@ function findFirstViolation(problem: OrderingProblem, proof: ImpossibilityProof,
     sliceUpTo(cut > 0 ? sliceFrom(problem, cut) : problem, proof.line - 1),
     proof.effort.shouldStop,
   )
-  return earlier?.kind === "violated" ? earlier : { kind: "violated", proof }
+  return earlier.kind === "violated" ? earlier : { kind: "violated", proof }
 }

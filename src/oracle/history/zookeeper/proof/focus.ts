@@ -4,10 +4,10 @@
 
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { NodeFacts, NodePrecondition } from "../model/facts.ts"
+import { childPath } from "../model/nodes.ts"
 import type { OrderingProblem, SuspectStep } from "../search/search.ts"
 import { listPreconditions, pathsOf } from "../steps/preconditions.ts"
 import {
-  childPath,
   isHidden,
   lists,
   nameOf,

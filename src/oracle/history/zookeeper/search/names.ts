@@ -2,11 +2,11 @@
 // lists the names worth trying: those that the history mentions, from the parent's next free number on.
 
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
-import { firstNotBelow } from "../model/nodes.ts"
+import { childPath, firstNotBelow } from "../model/nodes.ts"
 import { parseSequenceNumber } from "../model/numbered-names.ts"
 import type { VisibleTreeWrite } from "../model/operations.ts"
 import { pathsOf } from "../steps/preconditions.ts"
-import { childPath, type OrderingStep } from "../steps/step.ts"
+import { type OrderingStep } from "../steps/step.ts"
 import type { SearchTree } from "./tree.ts"
 
 /** Lists names that a sequential node can have: up to `most` of them, the likeliest first. */

@@ -4,9 +4,10 @@
 
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { NodeFacts, NodePrecondition } from "../model/facts.ts"
+import { childPath } from "../model/nodes.ts"
 import { parseSequenceNumber } from "../model/numbered-names.ts"
 import type { ObservedNodeFields } from "../model/operations.ts"
-import { type ChildListing, childPath, nameOf, type OrderingSession } from "../steps/step.ts"
+import { type ChildListing, nameOf, type OrderingSession } from "../steps/step.ts"
 import { mix, type UndoTrail } from "./trail.ts"
 
 /** What is known of a node at one place in the order. Undefined is unknown, until a response shows it. */

@@ -134,6 +134,4 @@ export const isEphemeralRemoval = (step: OrderingStep): boolean => isHidden(step
 /** Whether a listing has the child of this name. */
 export const lists = ({ names }: ChildListing, name: string): boolean => names[firstNotBelow(names, name)] === name
 
-export const childPath = (parent: string, name: string): string => (parent === "/" ? `/${name}` : `${parent}/${name}`)
-
 export const nameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1)

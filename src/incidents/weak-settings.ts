@@ -14,7 +14,7 @@ import type { SpecDocument } from "../support/yaml/document.ts"
 import { isKafkaState } from "./events/states.ts"
 import { vocabularies } from "./events/vocabularies.ts"
 import { parseEvent } from "./language/event-text.ts"
-import { type DrivenState, InvalidEvent, type Vocabulary } from "./language/vocabulary.ts"
+import { type DrivenState, InvalidEvent, joinEvents, type Vocabulary } from "./language/vocabulary.ts"
 import { type LoadOptions, loadIncident } from "./load.ts"
 import type { IncidentTrace } from "./report/incident-trace.ts"
 import type { KafkaConfig } from "./resolve/cluster.ts"
@@ -86,9 +86,7 @@ export function* runWeakScripts(
 }
 
 function runScript(start: AppliedEvent, vocabulary: Vocabulary<DrivenState>, { items }: WeakScript): readonly Step[] {
-  const events = items.flatMap((list) =>
-    list.map((text, at) => ({ text, isInList: list.length > 1, isJoined: at < list.length - 1 })),
-  )
+  const events = items.flatMap((list) => joinEvents(list.map((text) => ({ text }))))
   const applied = [start]
   const last = (): AppliedEvent => applied.at(-1) as AppliedEvent
   try {

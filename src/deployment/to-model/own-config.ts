@@ -5,6 +5,7 @@
 // 2. So is a value that depends on such a key, as the lists of replicas depend on the number of brokers.
 // 3. The user's keys keep their paths, so that an error names their line.
 
+import { matchesPath } from "../../formats/spec/given-settings.ts"
 import { normaliseDocument } from "../../formats/spec/normalise.ts"
 import type { Override } from "../../formats/spec/overrides.ts"
 import { withValue } from "../../formats/spec/profiled-config.ts"
@@ -37,9 +38,6 @@ export const listOverriddenKeys = (system: System, overrides: readonly Override[
     return [path, ...listSetKeys(system, withValue({}, nested, value))]
   })
 
-const sameKey = (pattern: DataPath, path: DataPath): boolean =>
-  pattern.length === path.length && pattern.every((key, at) => key === "*" || key === path[at])
-
 /** A key, and the keys whose values fit only the value that was read for it. */
 const dependencies: readonly (readonly [RegExp, RegExp])[] = [
   [
@@ -59,7 +57,7 @@ function dependsOn(changed: DataPath, path: DataPath): boolean {
   // A topic's keys have the path `kafka.topics.NAME.KEY`. Its replica lists and its sizes depend on each other.
   const isOfReplicas = ["replicationFactor", "partitions"].includes(String(changed[3])) && path[3] === "replicas"
   const isStated = changed[3] === "replicas" && ["replicationFactor", "partitions"].includes(String(path[3]))
-  if (isOfReplicas || isStated) return sameKey(changed.slice(0, 3), path.slice(0, 3))
+  if (isOfReplicas || isStated) return matchesPath(changed.slice(0, 3), path.slice(0, 3))
   return dependencies.some(([key, dependent]) => key.test(changed.join(".")) && dependent.test(path.join(".")))
 }
 
@@ -74,7 +72,7 @@ export function dropReplaced(
   changed: readonly DataPath[],
 ): Settings {
   const isDropped = (sets: DataPath): boolean =>
-    replaced.some((key) => sameKey(key, sets)) || [...replaced, ...changed].some((key) => dependsOn(key, sets))
+    replaced.some((key) => matchesPath(key, sets)) || [...replaced, ...changed].some((key) => dependsOn(key, sets))
   const dropped = listKeys(system, read).filter(({ sets }) => isDropped(sets))
   return prune(dropped.reduce<unknown>((config, { at }) => withValue(config, at, undefined), read)) as Settings
 }

@@ -5,8 +5,7 @@ import type { Override } from "../../formats/spec/overrides.ts"
 import { omitUndefined } from "../../support/collections.ts"
 import { partAt } from "../../support/validate.ts"
 import type { ClusterSearch } from "./search.ts"
-
-type Settings = Readonly<Record<string, unknown>>
+import type { Settings } from "./settings.ts"
 
 /**
  * The simplest quorum of each model, because it never fails here: KRaft as one log, or one ZooKeeper server whose

@@ -54,11 +54,15 @@ export const ruleChoicesLabelled = (
     wanted.includes(labels?.[String(partAt(config, path))] ?? ""),
   )
 
+/** The sections of the configuration whose rule choices a profile sets. */
+export const listProfileSections = ({ profileAt, profileDecides }: System): readonly DataPath[] =>
+  profileDecides ?? (profileAt === undefined ? [] : [profileAt])
+
 /** The choices that a profile of a system decides. */
 export function profileChoices(system: System): readonly RuleChoice[] {
-  const { profileAt, profileDecides = profileAt === undefined ? [] : [profileAt] } = system
+  const sections = listProfileSections(system)
   return ruleChoices(system).filter(({ path }) =>
-    profileDecides.some((part) => part.every((key, index) => key === path[index])),
+    sections.some((part) => part.every((key, index) => key === path[index])),
   )
 }
 

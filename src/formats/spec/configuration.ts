@@ -21,7 +21,7 @@ import type { NormalisedDocument } from "./normalise.ts"
 import { normaliseOverrides } from "./normalise-overrides.ts"
 import { isSwitchedOff } from "./optional-part.ts"
 import { OverrideError } from "./override-error.ts"
-import { applyOverrides, covers, findSetter, type Override, removeAt, tryOverrides } from "./overrides.ts"
+import { applyOverrides, covers, findSetter, type Override, removeAt, validateOverrides } from "./overrides.ts"
 import { type Profile, resolveProfile } from "./profiles.ts"
 import type { SharedDefault } from "./shared-defaults.ts"
 import type { System } from "./system.ts"
@@ -139,7 +139,7 @@ function readWithImplied(
   code: ErrorCode,
   implied: readonly Override[],
 ): unknown {
-  const checked = tryOverrides(system, checkConfig(document, system, code), implied)
+  const checked = validateOverrides(system, checkConfig(document, system, code), implied)
   if (checked.ok) return checked.value
   throw inputError(code, document.file, locateIssues(document, checked.problems, ["config"]))
 }

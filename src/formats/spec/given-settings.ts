@@ -36,7 +36,8 @@ export interface GivenSettings {
   readonly omitted?: OmittedValues | undefined
 }
 
-const matches = (pattern: DataPath, path: DataPath): boolean =>
+/** Whether a path is that of a pattern, in which `*` stands for any key. */
+export const matchesPath = (pattern: DataPath, path: DataPath): boolean =>
   pattern.length === path.length && pattern.every((key, index) => key === "*" || key === path[index])
 
 /**
@@ -58,7 +59,7 @@ export function collectFacts(
     },
     isGiven: (...path) =>
       exact.has(path.join("\n")) ||
-      patterns.some((sets) => matches(sets, path)) ||
+      patterns.some((sets) => matchesPath(sets, path)) ||
       others.some((one) => covers(one, path)),
     hasOwnKey: (path) => given.some(({ sets, setting }) => setting === undefined && sets?.join(".") === path),
     omitted,

@@ -6,7 +6,7 @@ import { existsSync } from "node:fs"
 import { join } from "node:path"
 import { findMatrixReason, hasBug, parseAffected } from "./affected.ts"
 import { type Bug, readBugs } from "./bugs.ts"
-import { profileChoices } from "./choices.ts"
+import { listProfileSections, profileChoices } from "./choices.ts"
 import { readPackageRules } from "./history.ts"
 import type { Profile } from "./profiles.ts"
 import { type HiddenBug, hiddenBy, type SpecRule } from "./rules.ts"
@@ -67,11 +67,10 @@ function findHiddenBugs(
   { version }: Pick<ProfileSummary, "version">,
   system: System,
 ): readonly ProfileOmission[] {
-  const { profileAt, profileDecides = profileAt === undefined ? [] : [profileAt] } = system
   // The first word of a rule's id names its section of the configuration. A hidden bug without a `system` counts only
   // if this model's profiles decide that section.
   const subject = rule.id.split(".")[0]?.replace("groups", "group")
-  const parts = profileDecides.map(([part]) => part)
+  const parts = listProfileSections(system).map(([part]) => part)
   // A model that is named after one subject only borrows a few rules from the others.
   const isDecided = parts.includes(system.name)
     ? subject === system.name

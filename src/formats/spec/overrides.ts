@@ -89,7 +89,7 @@ export function applyOverrides(
   overrides: readonly Override[],
   { forgotten = [] }: { readonly forgotten?: readonly string[] } = {},
 ): unknown {
-  const checked = tryOverrides(system, config, overrides, forgotten)
+  const checked = validateOverrides(system, config, overrides, forgotten)
   if (checked.ok) return checked.value
   throw new OverrideError(
     ...checked.problems.map(
@@ -100,7 +100,7 @@ export function applyOverrides(
 }
 
 /** Like `applyOverrides`, but returns the problems of an invalid result, for overrides that are not the user's. */
-export function tryOverrides(
+export function validateOverrides(
   system: System,
   config: unknown,
   overrides: readonly Override[],

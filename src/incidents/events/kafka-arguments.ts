@@ -44,7 +44,7 @@ export function resolveTopic(draft: KafkaDraft, word: string): string {
   throw new InvalidEvent(`expected a topic of kafka.topics, found ${word}${formatSuggestion(word, all)}`)
 }
 
-export const findPartition = (state: KafkaClusterState, name: string): CommittedPartition | undefined =>
+export const findPartition = (state: KafkaClusterState, name: string | undefined): CommittedPartition | undefined =>
   storedPartitions(state).find(({ partition }) => partition === name)
 
 export function findStoredPartition(draft: KafkaDraft, word?: string): CommittedPartition {

@@ -6,6 +6,7 @@ import { topicOf } from "../../model/broker/index.ts"
 import { isServing } from "../../model/broker/liveness.ts"
 import type { TransactionRules } from "../../model/transactions/config.ts"
 import type { TransactionalState } from "../../model/transactions/state.ts"
+import { idOf } from "../../model/transactions/transactions.ts"
 import { partAt } from "../../support/validate.ts"
 import { FailedRequest, ImpossibleEvent, InvalidEvent, parseId } from "../language/vocabulary.ts"
 import { findPartition, type KafkaDraft, resolvePartition } from "./kafka-arguments.ts"
@@ -31,10 +32,7 @@ export const rulesOf = ({ config }: KafkaDraft): TransactionRules =>
 export const listProducers = ({ producers }: TransactionalState): readonly number[] =>
   Object.keys(producers).map(Number)
 
-function idOfProducer(draft: KafkaDraft, producer: number): string {
-  const { producers, transactionalId } = rulesOf(draft)
-  return producers[producer - 1]?.transactionalId ?? transactionalId
-}
+const idOfProducer = (draft: KafkaDraft, producer: number): string => idOf({ rules: rulesOf(draft) }, producer)
 
 /** The producer that an event names, or else the one that `choose` gives. */
 export function resolveProducer(

@@ -3,18 +3,12 @@
 
 import { isKraft, type KafkaClusterState, storedMetadata } from "../../../properties/kafka/stored-partitions.ts"
 import type { Step } from "../../engine/index.ts"
-import {
-  brokerProcess,
-  type CommittedPartition,
-  clientProcess,
-  noBroker,
-  replicaName,
-  topicOf,
-} from "../../model/broker/index.ts"
+import { brokerProcess, clientProcess, noBroker, replicaName, topicOf } from "../../model/broker/index.ts"
 import { connected } from "../../model/network/channels.ts"
 import { leaderServer, type ZooKeeperState } from "../../model/zookeeper/index.ts"
 import { isRecord } from "../../support/collections.ts"
 import { controllerRequests, explainAdminRefusal, hasController } from "./admin-refusals.ts"
+import { findPartition } from "./kafka-arguments.ts"
 
 export { hasController }
 
@@ -70,9 +64,6 @@ function explainProcess(state: KafkaClusterState, action: string, { broker, vote
     (isUnregistered ? `broker ${broker} has no session that could expire` : undefined)
   )
 }
-
-const findPartition = (state: KafkaClusterState, name: string | undefined): CommittedPartition | undefined =>
-  storedMetadata(state).partitions.find(({ partition }) => partition === name)
 
 function explainWrite(state: KafkaClusterState, { client = 1, partition }: Choice): string | undefined {
   const producer = clientProcess(Number(client))

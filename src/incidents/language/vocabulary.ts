@@ -127,7 +127,9 @@ interface ListPosition {
 export type PlannedEvent = ParsedEvent & ListPosition
 
 /** Joins events into one list. An event that stands alone is in no list. */
-export const joinEvents = <Event extends ParsedEvent>(events: readonly Event[]): readonly (Event & ListPosition)[] =>
+export const joinEvents = <Event extends Pick<ParsedEvent, "text">>(
+  events: readonly Event[],
+): readonly (Event & ListPosition)[] =>
   events.map((event, at) => ({ ...event, isInList: events.length > 1, isJoined: at < events.length - 1 }))
 
 export const nameOfWord = ({ usage }: { readonly usage: string }): string => usage.split(" ", 1)[0] as string

@@ -171,11 +171,8 @@ export function searchTimings(settledTrace: IncidentTrace, options: TimingOption
     )
   }
 
-  /**
-   * Despite its name, true if a finding without a cause is already recorded for this property, so that no further one
-   * is needed.
-   */
-  const isNew = ({ property }: RunFinding): boolean =>
+  /** Whether a finding without a cause is already recorded for this property, so that no further one is needed. */
+  const isRecorded = ({ property }: RunFinding): boolean =>
     findings.some((one) => one.property === property && isUnexplained(one))
 
   /** Examines the findings of a timing. It then runs the timing again with the fixes, until those stop growing. */
@@ -185,11 +182,11 @@ export function searchTimings(settledTrace: IncidentTrace, options: TimingOption
       examined.add(keyOf(found))
       examine(real, timing, ran, found)
     }
-    for (let cluster = real; cluster !== fixed && !main.filter(isUnexplained).every(isNew);) {
+    for (let cluster = real; cluster !== fixed && !main.filter(isUnexplained).every(isRecorded);) {
       cluster = fixed
       const again = run(cluster, timing)
       for (const found of listMain(listIn(cluster, again)))
-        if (isUnexplained(found) && !isNew(found)) examine(cluster, timing, again, found)
+        if (isUnexplained(found) && !isRecorded(found)) examine(cluster, timing, again, found)
     }
   }
 

@@ -69,7 +69,7 @@ export function createTransactionSetup(
   return { rules, logs, budgets, producers, members, ids, dataPartitions, partitions, calls }
 }
 
-export const idOf = ({ rules }: TransactionSetup, producer: ProducerNumber): TransactionalId =>
+export const idOf = ({ rules }: Pick<TransactionSetup, "rules">, producer: ProducerNumber): TransactionalId =>
   rules.producers[producer - 1]?.transactionalId ?? rules.transactionalId
 
 /** The newest protocol that both a producer and the cluster know at the start of a run. */

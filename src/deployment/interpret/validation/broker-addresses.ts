@@ -5,7 +5,7 @@ import { parseAddress, votersIn } from "../addresses.ts"
 import type { Interpretation } from "../interpretation.ts"
 import { idsOf } from "../parts.ts"
 import { checkLink } from "../quorum/links.ts"
-import { isLoopback, type QuorumMember } from "../quorum/member.ts"
+import { isApart, isLoopback, type QuorumMember } from "../quorum/member.ts"
 import { findAnchor, spellSetting } from "../spelling.ts"
 import { advertisedOf, interBrokerNameOf, listenersOf } from "../startup/listener-rules.ts"
 import { type RejectedSetting, viewStartup } from "../startup/rejected-settings.ts"
@@ -167,9 +167,8 @@ function checkAddress(
 ): { readonly says: string; readonly isCertain: boolean } | undefined {
   const { process, member, advertised } = broker
   const { host, port } = parseAddress(address)
-  const isApart = process.network !== undefined && process.network.stack !== "host"
   if (process.count > 1) {
-    if (host === "localhost" && isApart) return { says: "which does not leave the container", isCertain: true }
+    if (host === "localhost" && isApart(process)) return { says: "which does not leave the container", isCertain: true }
     const isOwn = process.network === undefined || process.perPodSettings?.some((name) => name.endsWith("listeners"))
     return isOwn ? undefined : { says: `and so do all its ${process.count} replicas`, isCertain: true }
   }
@@ -185,7 +184,7 @@ function checkAddress(
   }
   const [from] = others
   if (from === undefined) return undefined
-  if (host === "localhost" && isApart && from.process.network?.stack !== process.network.stack)
+  if (host === "localhost" && isApart(process) && from.process.network?.stack !== process.network.stack)
     return { says: "which does not leave the container", isCertain: true }
   const entry = { id: member.id ?? 0, host, ports: [port], file: process.file, line: process.line }
   const members = brokers.map((one) => one.member)

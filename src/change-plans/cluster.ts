@@ -12,7 +12,7 @@ import { internalPartitions, internalTopicKeys } from "../model/transactions/rep
 import { transactionSupport } from "../model/transactions/replicated/support.ts"
 import { upTo } from "../model/up-to.ts"
 import type { ReportedDoubt } from "../report/report.ts"
-import { describeDoubt, doubtClusterSource } from "../search/doubts.ts"
+import { doubtClusterSource, reportDoubt } from "../search/doubts.ts"
 import { doubtWrittenValues } from "../search/written-values.ts"
 import { groupBy } from "../support/collections.ts"
 import { formatCount } from "../support/text.ts"
@@ -89,9 +89,9 @@ export function resolvePlanCluster(file: PlanFile, options: IncidentOptions): Pl
   })
   const internal = listInternalTopics(config, brokers, source, (key) => read.isChosen(["transactions", key]))
   const { system } = file.asIncident
-  // Only the written values under `kafka` are doubted if they have no effect. Those of the other sections are left out.
-  const isOfGrain = ({ path: [section] }: { readonly path: readonly unknown[] }): boolean => section !== "kafka"
-  const written = listWrittenValues(system, config, read).filter((one) => !isOfGrain(one))
+  // Only the values under `kafka` are doubted if they have no effect. Whether those of the quorum have one depends on the level of
+  // detail, which each slice chooses for itself, and no slice runs transactions.
+  const written = listWrittenValues(system, config, read).filter(({ path }) => path[0] === "kafka")
   return {
     file,
     options,
@@ -107,10 +107,7 @@ export function resolvePlanCluster(file: PlanFile, options: IncidentOptions): Pl
     guess: read.guess,
     notes: [...(source?.notes ?? []), ...read.notes],
     doubts: [
-      ...[...doubtClusterSource({ source }), ...doubtWrittenValues(system, config, written)].map((doubt) => ({
-        ...doubt,
-        says: describeDoubt(doubt),
-      })),
+      ...[...doubtClusterSource({ source }), ...doubtWrittenValues(system, config, written)].map(reportDoubt),
       ...internal.doubts,
       ...(read.isChosen(["kafka", "acks"]) && String(kafka.acks) !== "all" ? [weakAcks] : []),
     ],

@@ -19,7 +19,7 @@ import { type AnyDefinition, checkKeys, extendsScenario } from "./definition.ts"
 import type { SimulatedModel } from "./simulation/events.ts"
 import { noExtras } from "./simulation/extras.ts"
 import { isScenario, readSetup } from "./simulation/read-setup.ts"
-import { prepare, type SimulationSetup, sourceOf } from "./simulation/setup.ts"
+import { keyOf, prepare, type SimulationSetup, sourceOf } from "./simulation/setup.ts"
 import { readWrittenSetup } from "./simulation/written-setup.ts"
 
 const generalScenarios: Readonly<Record<SimulatedModel, string>> = {
@@ -98,12 +98,6 @@ export function sampleSetups(
 ): readonly SimulationSetup[] {
   if (!Number.isInteger(count) || count < 1 || count > 1000)
     throw new QuorateError("USAGE", `${caller}: setups: expected a whole number from 1 to 1000, found ${count}`)
-  // JSON has no functions, so each gets a number. Setups that differ only in a replaced rule are then distinct.
-  const functions: unknown[] = []
-  const identify = (_: string, value: unknown): unknown => {
-    if (typeof value !== "function") return value
-    return functions.includes(value) ? functions.indexOf(value) : functions.push(value) - 1
-  }
   const draw = (numRuns: number): readonly unknown[] =>
     fc.sample(arbitrary as fc.Arbitrary<unknown>, { seed, numRuns, unbiased: true, examples: [] })
   if (!draw(1).every(isSetup))
@@ -111,7 +105,7 @@ export function sampleSetups(
       "USAGE",
       `${caller}: expected an arbitrary of setups, such as clusterSetups(…). Pass the setups that you gave to clusterRuns, and not its runs`,
     )
-  const distinct = new Map(draw(count * drawsForEachSetup).map((one) => [JSON.stringify(one, identify), one]))
+  const distinct = new Map(draw(count * drawsForEachSetup).map((one) => [keyOf(one), one]))
   return [...distinct.values()].slice(0, count) as SimulationSetup[]
 }
 

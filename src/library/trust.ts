@@ -4,11 +4,11 @@ import { assertPass } from "../report/assert.ts"
 import { decide } from "../report/decide.ts"
 import type { Report, ReportedDoubt } from "../report/report.ts"
 import { describeDoubts, formatHeadline } from "../report/text.ts"
-import { type Doubt, describeDoubt } from "../search/doubts.ts"
+import { type Doubt, reportDoubt } from "../search/doubts.ts"
 
 /** The doubts as a report has them: each with its sentence, and each sentence once. */
 export function toReported(doubts: readonly Doubt[]): readonly (Doubt & ReportedDoubt)[] {
-  const reported = doubts.map((doubt) => ({ ...doubt, says: describeDoubt(doubt) }))
+  const reported = doubts.map(reportDoubt)
   return [...new Map(reported.map((doubt) => [doubt.says, doubt])).values()]
 }
 

@@ -7,6 +7,7 @@ import { findUnmetCondition } from "../formats/spec/conditions.ts"
 import type { System } from "../formats/spec/system.ts"
 import { type Accepted, acceptLoss } from "../report/decide.ts"
 import { findWeakSetting, type LossName, weakSettings } from "../report/losses.ts"
+import type { ReportedDoubt } from "../report/report.ts"
 import { formatCount } from "../support/text.ts"
 import { partAt } from "../support/validate.ts"
 
@@ -47,6 +48,9 @@ export type Doubt =
  */
 export const formatShare = (share: number): string =>
   share > 0 && share < 0.01 ? "under 1 %" : `${Math.floor(100 * share + 1e-9)} %`
+
+/** A doubt as a report has it, with its sentence. */
+export const reportDoubt = (doubt: Doubt): Doubt & ReportedDoubt => ({ ...doubt, says: describeDoubt(doubt) })
 
 /** Says what was not checked, and what to do about it. */
 export function describeDoubt(doubt: Doubt): string {

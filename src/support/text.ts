@@ -81,7 +81,3 @@ export function wrapText(text: string, width: number, first = "", rest = first):
   }
   return [...lines, line]
 }
-
-/** Three names, and how many others there are. */
-export const formatFirstNames = (names: readonly string[]): string =>
-  `${names.slice(0, 3).join(", ")}${names.length > 3 ? ` and ${names.length - 3} more` : ""}`

@@ -9,6 +9,7 @@ import {
   searchMatrixRow,
   selectComparableBugs,
 } from "../../commands/bugs/matrix.ts"
+import { bytesLeft } from "../../commands/check/watch.ts"
 import { parseAffected } from "../../formats/spec/affected.ts"
 import { type BugCorpus, idJson, requireBugEntry } from "../../formats/spec/bugs.ts"
 import { type Profile, readProfiles } from "../../formats/spec/profiles.ts"
@@ -60,10 +61,7 @@ export function runMatrix(
       const row = searchMatrixRow(bug, mine, systems, {
         root,
         maxStates,
-        memoryLeft: (needed) => {
-          const { used, limit } = io.memory(undefined, needed)
-          return limit - used
-        },
+        memoryLeft: (needed) => bytesLeft(io, {}, needed),
         shouldStop: () => io.isInterrupted() || io.now() > end,
         onSearch: (profile) => progress.begin(`${bug.id} under ${profile.name}`),
         onProgress: progress.onProgress,

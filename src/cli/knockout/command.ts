@@ -1,5 +1,6 @@
 import { join } from "node:path"
 import { explainViolation } from "../../commands/check/findings.ts"
+import { bytesLeft } from "../../commands/check/watch.ts"
 import { withLeniency } from "../../commands/check/with-leniency.ts"
 import { type KnockoutResult, knockout as knockoutOf } from "../../commands/knockout/knockout.ts"
 import type { KnockoutRow } from "../../commands/knockout/row.ts"
@@ -94,10 +95,7 @@ function search(
       return {
         shouldStop: () => io.isInterrupted() || io.now() >= until,
         onProgress: () => undefined,
-        memoryLeft: (needed) => {
-          const { used, limit } = io.memory(undefined, needed)
-          return limit - used
-        },
+        memoryLeft: (needed) => bytesLeft(io, {}, needed),
       }
     },
     onRow: (row) => reportRow(row, io),

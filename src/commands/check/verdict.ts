@@ -11,13 +11,13 @@ import { describeShortfall } from "../../search/changed-rules.ts"
 import { listClusterSettings } from "../../search/clusters/build.ts"
 import {
   type Doubt,
-  describeDoubt,
   doubtClusterSource,
   doubtInternalTopics,
   doubtUnexercised,
   exerciseAdvice,
   findIdleSettings,
   findUnexercised,
+  reportDoubt,
   selectDemanded,
 } from "../../search/doubts.ts"
 import { toSearchRule } from "../../search/leniency.ts"
@@ -60,7 +60,7 @@ export function decideCheck(input: CheckInput, found: Found, shouldStop: () => b
     doubts: [
       ...(evidence?.doubts ?? []),
       ...(found.doubts ?? []),
-      ...[...findDoubts(scenario, request, found), ...findEmptyCheck(input, found, otherwise)].map(withWords),
+      ...[...findDoubts(scenario, request, found), ...findEmptyCheck(input, found, otherwise)].map(reportDoubt),
     ],
     notes: [...notes, ...(evidence?.notes ?? [])],
     otherwise,
@@ -72,7 +72,7 @@ export function decideCheck(input: CheckInput, found: Found, shouldStop: () => b
     violations: decided.violations.map((one) => withoutIdleAcceptance(one, input)),
     ...(evidence?.outcome !== undefined && { outcome: evidence.outcome }),
     ...(isPass && { notes: [...decided.notes, ...describeUncovered(given, scenario, findings)] }),
-    ...(isUnexplained && { doubts: explainOpenVerdict(report, decided.verdict, input).map(withWords) }),
+    ...(isUnexplained && { doubts: explainOpenVerdict(report, decided.verdict, input).map(reportDoubt) }),
   }
 }
 
@@ -90,8 +90,6 @@ function withoutIdleAcceptance(
   const isSet = cause.kind === "known-bug" && failingBugs.some((bug) => bug.id === cause.id && isSetBy(bug, overrides))
   return request.strict || isSet ? rest : violation
 }
-
-const withWords = (doubt: Doubt): ReportedDoubt => ({ ...doubt, says: describeDoubt(doubt) })
 
 /**
  * Doubts about the goals that no run has reached. A goal that the user has written or named gets a doubt of its own.

@@ -49,7 +49,12 @@ export function newCheckWatch(
   }
 }
 
-export function bytesLeft(host: CheckHost, { maxMemory }: CheckOptions, needed = 0): number {
+/** The bytes that the process can still allocate. It collects garbage first if fewer than `needed` are left. */
+export function bytesLeft(
+  host: Pick<CheckHost, "memory">,
+  { maxMemory }: Pick<CheckOptions, "maxMemory">,
+  needed = 0,
+): number {
   const { used, limit } = host.memory(maxMemory, needed)
   return limit - used
 }

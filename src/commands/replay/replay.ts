@@ -14,7 +14,7 @@ import { describeEarlyEnd } from "../../incidents/report/ending-text.ts"
 import type { IncidentTrace } from "../../incidents/report/incident-trace.ts"
 import { decide } from "../../report/decide.ts"
 import type { Report, ReportedDoubt } from "../../report/report.ts"
-import { type Doubt, describeDoubt, doubtClusterSource } from "../../search/doubts.ts"
+import { doubtClusterSource, reportDoubt } from "../../search/doubts.ts"
 import { partAt } from "../../support/validate.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
 import { type Aftermath, findAftermath } from "./aftermath.ts"
@@ -135,8 +135,6 @@ function focusOn(trace: LoadedTrace, judgement: Judgement, violation: Violation)
   }
 }
 
-const report = (doubt: Doubt): ReportedDoubt => ({ ...doubt, says: describeDoubt(doubt) })
-
 /** What the steps say about a fix, and why a pass would mean too little. */
 function weigh(
   trace: LoadedTrace,
@@ -151,7 +149,7 @@ function weigh(
   if (incident?.isCutShort) return { doubts: [{ kind: "impossibleEvent", says: describeEarlyEnd(incident) }] }
   if (judgement.kind === "refused")
     return { doubts: [{ kind: "impossibleStep", says: describeRefusal(judgement.refusal, trace) }] }
-  const ofSource = doubtClusterSource(trace).map(report)
+  const ofSource = doubtClusterSource(trace).map(reportDoubt)
   if (judgement.kind !== "fixed") return { doubts: ofSource }
   const skipped = incident?.events.find(({ impossible }) => impossible !== null)
   // An incident begins with the steps that settle its cluster, so nothing has happened if those are all.
@@ -162,7 +160,7 @@ function weigh(
   }
   if (incident?.checksAll) {
     if (skipped === undefined)
-      return { doubts: [...(isIdle ? [idle] : []), ...doubtIncident(trace, incident).map(report), ...ofSource] }
+      return { doubts: [...(isIdle ? [idle] : []), ...doubtIncident(trace, incident).map(reportDoubt), ...ofSource] }
     // An event was skipped. If the file as it was recorded does harm, skipping that event may be what prevents the
     // harm, which is no reason for doubt. Otherwise the event merely went unchecked.
     if (!isIdle && isHarmful(recorded())) return { outcome: "avoided", doubts: ofSource }
@@ -173,7 +171,7 @@ function weigh(
   if (outcome === "fixed") return { outcome, doubts: ofSource }
   const isExempt = outcome === "not-reproduced" && isCounterexample(trace)
   const unexercised = isExempt ? [] : doubtUnexercisedIn(trace, [...steps, ...(trace.data.healing ?? [])], [property])
-  return { outcome, doubts: [...(isIdle ? [idle] : unexercised.map(report)), ...ofSource] }
+  return { outcome, doubts: [...(isIdle ? [idle] : unexercised.map(reportDoubt)), ...ofSource] }
 }
 
 const isHarmful = ({ incident, incidents }: LoadedTrace): boolean =>

@@ -4,9 +4,9 @@
  * read like a scenario. Files of the first format name no baseline either, and are recognized by their many keys.
  */
 
+import { joinTruncated } from "../../support/nearest.ts"
 import { formatPath, inputError } from "../../support/problem.ts"
 import { collectDefaults, shapeOf, shapesAt } from "../../support/shape.ts"
-import { formatFirstNames } from "../../support/text.ts"
 import { partAt } from "../../support/validate.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
 import {
@@ -117,7 +117,7 @@ function notesOnProfile(
   if (unlike.length === 0) return []
   const set = `--set ${formatPath(profilePath(system) ?? [])}=${name}`
   return [
-    `This trace takes ${formatFirstNames(unlike)} from its baseline, not from its profile. To apply the profile, use ${set}.`,
+    `This trace takes ${joinTruncated(unlike, 3)} from its baseline, not from its profile. To apply the profile, use ${set}.`,
   ]
 }
 

@@ -101,7 +101,7 @@ function identify(_: string, value: unknown): unknown {
   return functionIds.get(value)
 }
 
-/** Equal for equal setups. */
+/** Equal for equal setups. Those that differ only in a function, such as a replaced rule, have different keys. */
 export const keyOf = (setup: unknown): string => JSON.stringify(setup, identify)
 
 const cacheKeyOf = (setup: SimulationSetup, extras: Extras): string => keyOf([setup, extras, sourceOf(setup)])

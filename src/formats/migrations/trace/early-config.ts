@@ -1,7 +1,7 @@
 // Early traces name no baseline, and neither do those that people write. Every version wrote all keys that it had, and
 // a person writes a few. In between, a file counts as early if it has more than half of the keys.
 
-import { formatFirstNames } from "../../../support/text.ts"
+import { joinTruncated } from "../../../support/nearest.ts"
 
 /** What a file of format 1 without a baseline has of a model's configuration. */
 interface WrittenKeys {
@@ -24,7 +24,7 @@ export function inferBaseline({ always, missing, hasBaseline, hasAddedKeys, isFo
   if (missing.length === 0) return { baseline: hasBaseline ? "format-1" : "none" }
   if (!hasAddedKeys) return {}
   if (missing.length * 2 < always.length) {
-    const note = `Read as a trace of an earlier version, although its config lacks ${formatFirstNames(missing)}. Keys that it lacks have their former values, whatever the profile. Add \`baseline: format-1\` to confirm that, or keep only the keys that a scenario would have.`
+    const note = `Read as a trace of an earlier version, although its config lacks ${joinTruncated(missing, 3)}. Keys that it lacks have their former values, whatever the profile. Add \`baseline: format-1\` to confirm that, or keep only the keys that a scenario would have.`
     return { baseline: "format-1", note }
   }
   if (!isFoundBySearch) return {}

@@ -5,8 +5,8 @@ import { indexOf, topicOf } from "../../src/model/broker/index.ts"
 import { ask } from "../../tools/real/cluster/ask.ts"
 import type { RealKafkaCluster } from "../../tools/real-servers/kafka-cluster.ts"
 import { errorName } from "../../tools/wire/kafka/errors.ts"
+import { resourceTypes } from "../../tools/wire/kafka/field-codes.ts"
 import { writeBatch } from "../../tools/wire/kafka/records.ts"
-import { resourceTypes } from "../../tools/wire/kafka/resource-types.ts"
 
 export type KafkaSimulation = Simulation<"kraft" | "cluster">
 

@@ -1,6 +1,6 @@
 import { groupBy } from "../../src/support/collections.ts"
+import { resourceTypes } from "../wire/kafka/field-codes.ts"
 import type { Api, KafkaRequests, KafkaResponses } from "../wire/kafka/messages.ts"
-import { resourceTypes } from "../wire/kafka/resource-types.ts"
 
 /** Sends one request to one broker. Resolves to undefined if no response came. */
 export type SendRequest = <A extends Api>(api: A, request: KafkaRequests[A]) => Promise<KafkaResponses[A] | undefined>

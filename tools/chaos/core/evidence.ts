@@ -39,7 +39,7 @@ const errorPattern = /error|exception|fatal|panic|fail(ed|ure)|refused|\bERR\b/i
 /** Stack frames, quoted source lines, and the settings that Java clients print. */
 const noise = /^\s*(at |File "|\.\.\. \d+|[\w.]+ = |\S+:\d+$|return |throw |\[Symbol\(|$)/
 
-const quoteLine = (line: string): string => truncateLine(line.trim().replaceAll("\t", " "), 300)
+export const quoteLine = (line: string): string => truncateLine(line.trim().replaceAll("\t", " "), 300)
 
 /** Drops items from the middle of a list that is too long, and puts `gap` in their place. */
 const shorten = <T>(all: readonly T[], most: number, gap: readonly T[] = []): readonly T[] =>

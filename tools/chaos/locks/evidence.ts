@@ -1,9 +1,8 @@
 import { groupBy } from "../../../src/support/collections.ts"
 import { escapeControlCharacters } from "../../../src/support/printable.ts"
-import { truncateLine } from "../../../src/support/text.ts"
 import { describeInstances, type NumberedTimelineEntry, newEntry } from "../core/entries.ts"
 import { formatSeconds } from "../core/events.ts"
-import { buildEvidence, buildFailure, type RunDescription } from "../core/evidence.ts"
+import { buildEvidence, buildFailure, quoteLine, type RunDescription } from "../core/evidence.ts"
 import type { FailedChaosRun } from "../core/finished-run.ts"
 import type { ApplicationFailure, RunEvidence } from "../types.ts"
 import { suggestLockFix } from "./fixes.ts"
@@ -135,7 +134,7 @@ export const buildLockEvidence = (result: LockRun): RunEvidence => buildEvidence
 /** The last error that an instance has printed, for a note. The log has masked its secrets. */
 export function findLastErrorLine(result: LockRun, instance: string): string | undefined {
   const found = buildLockEvidence(result).chart?.log.findLast((one) => one.source === instance && one.isRelevant)
-  return found && escapeControlCharacters(truncateLine(found.line.trim().replaceAll("\t", " "), 300))
+  return found && escapeControlCharacters(quoteLine(found.line))
 }
 
 export const buildLockFailure = (result: FailedChaosRun<LockRun>, setup: LockSetup): ApplicationFailure<LockProperty> =>

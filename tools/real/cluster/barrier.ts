@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import type { RealKafkaCluster } from "../../real-servers/kafka-cluster.ts"
-import { resourceTypes } from "../../wire/kafka/resource-types.ts"
+import { resourceTypes } from "../../wire/kafka/field-codes.ts"
 import { ask, responseTimeoutMs } from "./ask.ts"
 import { fetchWaitMs } from "./settings.ts"
 import type { ClusterSnapshot } from "./snapshot.ts"

@@ -2,8 +2,8 @@
 
 import type { InputLocation, InputSetting } from "../../../src/deployment/files/setting.ts"
 import type { KafkaConnection } from "../../wire/kafka/connection.ts"
+import { resourceTypes } from "../../wire/kafka/field-codes.ts"
 import type { KafkaResponses } from "../../wire/kafka/messages.ts"
-import { resourceTypes } from "../../wire/kafka/resource-types.ts"
 import { explainErrorCode, read } from "./session.ts"
 
 export type DescribedConfig = KafkaResponses["DescribeConfigs"]["results"][number]["configs"][number]

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises"
 import type { StrictResponse as Found } from "../../strict/core/exchange.ts"
 import type { KafkaConnection } from "../../wire/kafka/connection.ts"
 import { throttleTimeIn } from "../../wire/kafka/connection.ts"
+import { keyTypes } from "../../wire/kafka/field-codes.ts"
 import { type Api, type KafkaRequests, type KafkaResponses, only } from "../../wire/kafka/messages.ts"
 import { BlockedError, NotOfferedError, retryBackoff, TestStoppedError } from "../server.ts"
 import type { TestedBrokers } from "./brokers.ts"
@@ -27,8 +28,6 @@ type Coordinator = Found<{ readonly nodeId: number }>
 
 /** The lifetime in milliseconds that the test assumes if it may not read an expiry setting. */
 const shortestLifetime = 2000
-
-const keyTypes = { group: 0, transaction: 1 } as const
 
 /**
  * One run's access to a Kafka cluster. It has the run's own topic and names, chooses the API version of each request,

@@ -7,6 +7,7 @@ import type {
   StrictFetchResponse,
 } from "../../../strict/kafka/operations/logs.ts"
 import { errorName } from "../../../wire/kafka/errors.ts"
+import { isolationLevels } from "../../../wire/kafka/field-codes.ts"
 import { type KafkaRequests, type KafkaResponses, namedVersions } from "../../../wire/kafka/messages.ts"
 import { magicOf } from "../../../wire/kafka/records.ts"
 import { BlockedError, NotOfferedError } from "../../server.ts"
@@ -14,7 +15,7 @@ import type { KafkaCalls } from "../calls.ts"
 import type { KafkaRunLink, KafkaSendOptions } from "../link.ts"
 import { toRejection } from "../refusal.ts"
 import { consume } from "./records.ts"
-import { findPartition, isolationLevels, newestUsableVersion, sendToLeaders, topicIdOf } from "./routing.ts"
+import { findPartition, newestUsableVersion, sendToLeaders, topicIdOf } from "./routing.ts"
 
 export type TestFetchOptions = Omit<StrictFetchRequest, keyof StrictFetchPosition>
 

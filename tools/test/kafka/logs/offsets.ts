@@ -1,11 +1,11 @@
 // Translates the model's ListOffsets and DeleteRecords requests into Kafka's protocol.
 
+import { isolationLevels } from "../../../wire/kafka/field-codes.ts"
 import { only } from "../../../wire/kafka/messages.ts"
 import type { KafkaCalls } from "../calls.ts"
 import type { KafkaRunLink } from "../link.ts"
 import { toRejection } from "../refusal.ts"
 import { timeOf, timestampOf } from "./records.ts"
-import { isolationLevels } from "./routing.ts"
 
 /** What a request has in place of a time, and since which version. */
 const places = { latest: [-1, 0], earliest: [-2, 0], "largest time": [-3, 7] } as const

@@ -5,8 +5,6 @@ import { uuid } from "../../../wire/kafka/fields.ts"
 import { type Api, namedVersions } from "../../../wire/kafka/messages.ts"
 import type { KafkaRunLink } from "../link.ts"
 
-export const isolationLevels = { read_uncommitted: 0, read_committed: 1 } as const
-
 /** The id of the topic, if the server has given it one. */
 export const topicIdOf = ({ seen }: KafkaRunLink): string | undefined =>
   seen?.topicId === uuid.fallback ? undefined : seen?.topicId

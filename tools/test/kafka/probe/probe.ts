@@ -1,8 +1,8 @@
 // Finds the constraints of a cluster before the first run: the settings, quotas and ACLs that limit the test.
 
 import { DecodeError } from "../../../wire/decode-error.ts"
+import { resourceTypes } from "../../../wire/kafka/field-codes.ts"
 import type { Api, KafkaRequests, KafkaResponses } from "../../../wire/kafka/messages.ts"
-import { resourceTypes } from "../../../wire/kafka/resource-types.ts"
 import { BlockedError, MissingResponseError, NotOfferedError, TestStoppedError } from "../../server.ts"
 import type { TestedBrokers } from "../brokers.ts"
 import { createCalls, type KafkaCalls } from "../calls.ts"

@@ -1,7 +1,7 @@
 // Finds out how the test can create topics on this cluster: a partition count and a replication factor that its policy
 // accepts, and the settings on which the model relies.
 
-import { resourceTypes } from "../../../wire/kafka/resource-types.ts"
+import { resourceTypes } from "../../../wire/kafka/field-codes.ts"
 import { ownPrefix } from "../../options.ts"
 import { BlockedError } from "../../server.ts"
 import type { TopicTemplate } from "../constraints/constraints.ts"

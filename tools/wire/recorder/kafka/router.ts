@@ -1,6 +1,7 @@
+import type { keyTypes } from "../../kafka/field-codes.ts"
 import type { RecordedOutcome } from "../history.ts"
 import { splitPartitionName, type TopicPartitionName } from "./calls/call.ts"
-import { findCoordinator, type keyTypes } from "./calls/groups.ts"
+import { findCoordinator } from "./calls/groups.ts"
 import { metadata, type TopicLeaders } from "./calls/topics.ts"
 import type { KafkaCallResult, KafkaClient } from "./client.ts"
 

@@ -2,12 +2,11 @@
  * The recorder's requests for finding a coordinator and for a group's offsets. Each function only describes a request:
  * `f` and `seen` are its name and its fields in the history, and `read` picks what the history shows of the response.
  */
+
+import { keyTypes } from "../../../kafka/field-codes.ts"
 import { only } from "../../../kafka/messages.ts"
 import { call, splitPartitionName, type TopicPartitionName, uncertainErrorsWithAcksAll } from "./call.ts"
 import type { PartitionPosition } from "./logs.ts"
-
-/** What a coordinator is looked up by. */
-export const keyTypes = { group: 0, transaction: 1 }
 
 export function findCoordinator(type: keyof typeof keyTypes, key: string) {
   return call({

@@ -3,6 +3,8 @@
  * request: `f` and `seen` are its name and its fields in the history, and `read` picks what the history shows of the
  * response.
  */
+
+import { isolationLevels } from "../../../kafka/field-codes.ts"
 import { only } from "../../../kafka/messages.ts"
 import { type ProducerSequence, readBatches, recordsOf, withoutAborted, writeBatch } from "../../../kafka/records.ts"
 import {
@@ -14,7 +16,6 @@ import {
 } from "./call.ts"
 
 const acksNumbers = { all: -1, 1: 1, 0: 0 }
-const isolationLevels = { read_uncommitted: 0, read_committed: 1 }
 const times = { latest: -1, earliest: -2 }
 
 export type ProduceAcks = "all" | "1" | "0"

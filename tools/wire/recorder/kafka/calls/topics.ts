@@ -2,6 +2,8 @@
  * The recorder's requests about topics. Each function only describes a request: `f` and `seen` are its name and its
  * fields in the history, and `read` picks what the history shows of the response.
  */
+
+import { resourceTypes } from "../../../kafka/field-codes.ts"
 import { only, type WirePartitionMetadata } from "../../../kafka/messages.ts"
 import { call, uncertainErrors } from "./call.ts"
 
@@ -61,14 +63,12 @@ export function createTopic(topic: string, partitions: number, replication?: Top
   })
 }
 
-const topicResource = 2
-
 export function topicSettings(topic: string) {
   return call({
     f: "topic-settings",
     seen: { topic },
     api: "DescribeConfigs",
-    request: { resources: [{ resourceType: topicResource, resourceName: topic, configurationKeys: null }] },
+    request: { resources: [{ resourceType: resourceTypes.topic, resourceName: topic, configurationKeys: null }] },
     read: ({ results }) => {
       const { errorCode, configs } = only(results)
       return { errorCode, settings: new Map(configs.map(({ name, value }) => [name, value])) }

@@ -92,6 +92,7 @@ function formatCheckCommand(
   const words = options.flatMap(([name, value]) => (value === undefined ? [] : [`--${name}`, String(value)]))
   const flags = [
     ...(search.all === true ? ["--all"] : []),
+    ...(search.verify === true ? ["--verify"] : []),
     ...(deadlock ? ["--deadlock"] : []),
     ...(strict ? ["--strict"] : []),
   ]

@@ -54,6 +54,13 @@ describe.skipIf(isWindows)("a search that ends by a limit prints the command tha
     ])
   })
 
+  test.each(["--verify", "--strict", "--deadlock"])("it keeps %s, without which the search is refused", (flag) => {
+    const file = join(folder, `with ${flag}.search`)
+    const { out } = quorate(root, exhaustive(scenario, flag, "--max-states", "10", "--checkpoint", file), onDisk)
+    const { out: json } = quorate(root, [...wordsOf(printed(out, "Continue:")), "--json"], onDisk)
+    expect(JSON.parse(json)).toMatchObject({ verdict: "holds", states: { distinct: 16 } })
+  })
+
   test("every printed command keeps the names of files", () => {
     const found = join(folder, "fo und")
     const { out } = quorate(root, ["check", scenario, "--set", "target=2", "--trace-dir", found])

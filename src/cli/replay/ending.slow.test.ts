@@ -129,6 +129,23 @@ describe("the partitions of __consumer_offsets that the model leaves out", () =>
     expect(offline(incident(3, 1, ["crash 1", "restart 1"]))).toEqual([])
   })
 
+  test("name the missing brokers in the order of their ids", () => {
+    const kafka = { brokers: 4, brokerIds: [1, 2, 3, 10] }
+    const offsetsTopic = {
+      partitions: 2,
+      replicationFactor: 2,
+      minInsyncReplicas: 1,
+      replicas: [
+        [1, 3],
+        [10, 2],
+      ],
+    }
+    const file = { model: "kraft", config: { kafka, transactions: { offsetsTopic } }, events: ["crash 2", "crash 10"] }
+    expect(resultOf(file).ending.troubles).toContainEqual(
+      expect.objectContaining({ subject: "__consumer_offsets-1", says: "is offline without brokers 2 and 10" }),
+    )
+  })
+
   test("may be offline if as many brokers are away as they have replicas", () => {
     const { troubles } = resultOf(incident(6, 2, ["crash 4", "crash 6"])).ending
     const says = expect.stringMatching(/^is offline if/)

@@ -96,7 +96,7 @@ function noteOpenVoters(own: readonly ConfiguredProcess[], interpretation: Inter
     serverLines(one)
       .filter((line) => !isObserver(line))
       .map(numberIn)
-      .sort()
+      .sort((a, b) => a - b)
       .join(", ")
   const first = own.find(votersFor)
   const other = first && own.find((one) => ![votersFor(first), ""].includes(votersFor(one)))

@@ -113,6 +113,12 @@ log.retention.hours=168
     expect(clusterIn(...[1, 2, 3, 4].map((id) => properties.replace("= 1", `= ${id}`)))).toMatchObject({ brokers: 4 })
   })
 
+  test("a server with other voters is noted with their ids in ascending order", () => {
+    const list = (...ids: readonly number[]) => ids.map((id) => `server.${id}=zk${id}:2888:3888\n`).join("")
+    const { reading } = interpretOne([list(1, 2, 3), list(1, 2, 3), list(1, 2, 10)])
+    expect(reading.notes.join()).toContain("has other voters (1, 2, 10)")
+  })
+
   test("groups, weights and observers of an ensemble", () => {
     const servers = [2, 4, 6, 8].map((id) => `server.${id}=zk${id}:2888:3888`).join("\n")
     const text = `${servers}\nserver.9=zk9:2888:3888:observer\ngroup.1=2:4\ngroup.2=6:8\nweight.8=2\n`

@@ -119,7 +119,7 @@ function listStatedTroubles(
     return {
       kind,
       subject: partitionName(topic, index),
-      says: `${is[kind]} without ${nameBrokers(missing.toSorted())}`,
+      says: `${is[kind]} without ${nameBrokers(missing.toSorted((a, b) => a - b))}`,
     }
   })
 }

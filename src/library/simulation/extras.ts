@@ -5,6 +5,7 @@ import {
   type DrivenState,
   nameOfWord,
   type ParsedEvent,
+  type PlannedEvent,
   type Settings,
   type Vocabulary,
 } from "../../incidents/language/vocabulary.ts"
@@ -26,6 +27,9 @@ export interface Extras {
   readonly reducesFor?: readonly ClusterEvent[]
 }
 
+/** The events of each item of a simulation. An item is one event, or a list of events. */
+export type ItemEvents = readonly (readonly PlannedEvent[])[]
+
 export const noExtras: Extras = { words: [], shaping: [] }
 
 /** The extras of a model that can take all these events. */
@@ -41,8 +45,15 @@ export const listShaping = (
   events: readonly ParsedEvent[],
 ): readonly string[] => [
   ...events.flatMap((event) => (eventNeeds[nameOf(event)]?.included === "byArguments" ? event.text : [])),
-  ...new Set(events.flatMap((event) => (acksOf(event) === undefined ? [] : `write acks=${acksOf(event)}`))),
+  ...new Set(events.flatMap((event) => toPlainWrite(event) ?? [])),
 ]
+
+/** A write without its other arguments, if it names its acks. */
+const toPlainWrite = (event: ParsedEvent): string | undefined => acksOf(event) && `write acks=${acksOf(event)}`
+
+/** The index of the first item that has added a text to `shaping`, or -1. */
+export const findShapingItem = (items: ItemEvents, text: string): number =>
+  items.findIndex((events) => events.some((event) => event.text === text || toPlainWrite(event) === text))
 
 export const nameOf = ({ word }: ParsedEvent): string => (word === undefined ? "" : nameOfWord(word))
 

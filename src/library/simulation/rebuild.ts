@@ -38,7 +38,7 @@ export function findMissingExtras(link: SimulationLink, events: readonly Planned
 export function applyOrRebuild(link: SimulationLink, parsed: ParsedItem, missing?: Extras): Simulation {
   const reducesFor = findNewReduction(link, parsed.events)
   const extras = reducesFor === undefined ? missing : { ...(missing ?? link.prepared.extras), reducesFor }
-  return applyWithNeeds(extras === undefined ? link : rebuild(link, extras), parsed)
+  return applyWithNeeds(extras === undefined ? link : rebuild(link, extras, parsed.events), parsed)
 }
 
 /** The events for which a large cluster must be reduced again, if its model does not stand for it after these. */
@@ -67,8 +67,8 @@ function applyWithNeeds(link: SimulationLink, parsed: ParsedItem): Simulation {
   return applyItem(rebuild(link, { ...extras, needs }), parsed).cluster
 }
 
-/** Replays the events of a simulation in a model with other extras. */
-export function rebuild(link: SimulationLink, extras: Extras): SimulationLink {
+/** Replays the events of a simulation in a model with other extras. `upcoming` are the events that need those. */
+export function rebuild(link: SimulationLink, extras: Extras, upcoming: readonly PlannedEvent[] = []): SimulationLink {
   function replay(before: SimulationLink, { item, events }: SimulationLink): SimulationLink {
     if (item === undefined) return before
     const next = applyWithNeeds(before, { item, events })
@@ -78,5 +78,7 @@ export function rebuild(link: SimulationLink, extras: Extras): SimulationLink {
       `expected an event that fits the earlier ones, but with it ${event} is not possible: ${notes[0]}`,
     )
   }
-  return listLinks(link).reduce(replay, linkOf(begin(prepare(link.prepared.setup, extras)), "step"))
+  const links = listLinks(link)
+  const items = [...links.slice(1).map(({ events }) => events), upcoming]
+  return links.reduce(replay, linkOf(begin(prepare(link.prepared.setup, extras, items)), "step"))
 }

@@ -10,6 +10,7 @@ import { formatName } from "../../formats/stored/formats.ts"
 import { replayArguments } from "../../formats/trace/module.ts"
 import { saveInFolder } from "../../formats/trace/write.ts"
 import { realConfigOf } from "../../incidents/judge/troubles/real-cluster.ts"
+import { splitEvents } from "../../incidents/language/event-text.ts"
 import { readIncidentFile } from "../../incidents/read/incident-file.ts"
 import { type IncidentPlan, planIncident } from "../../incidents/run/plan.ts"
 import { formatCommandLine } from "../../support/command-line.ts"
@@ -19,6 +20,7 @@ import { dropSecrets } from "../../support/secrets/drop.ts"
 import { partAt } from "../../support/validate.ts"
 import { createDocument } from "../../support/yaml/document.ts"
 import { loadYaml } from "../../support/yaml/library.ts"
+import type { Item } from "./apply-item.ts"
 import { clusterSettles } from "./judge-run.ts"
 import { linkOf, type SimulationLink } from "./links.ts"
 import { type AnySimulation, findViolatedProperty } from "./readers.ts"
@@ -41,7 +43,7 @@ export function writeIncident(
   folder: string,
   { violated, needsCheck }: { readonly violated: string | undefined; readonly needsCheck: boolean },
 ): string {
-  const { events } = link.cluster
+  const events = link.cluster.events.map(toFileItem)
   if (events.length === 0) throw new QuorateError("USAGE", "saveIncident: expected a cluster after at least one event")
   // `cluster-settles` is a check of simulations, and no property that a file can name.
   const property = violated === clusterSettles.name ? undefined : violated
@@ -52,7 +54,7 @@ export function writeIncident(
   const module = rules.length + properties.length === 0 ? undefined : { rules: [...rules], properties }
   const data = {
     format: formatName("incident"),
-    ...describeCluster(link),
+    ...describeCluster(link, events),
     allowedLosses: setup.allowedLosses,
     knownBugs: setup.knownBugs,
     module,
@@ -69,8 +71,13 @@ export function writeIncident(
   )
 }
 
+/** In a file, a comma can separate two events. In a simulation it only separates arguments, which a space does too. */
+const toFileItem = (item: Item): Item => (typeof item === "string" ? withoutCommas(item) : item.map(withoutCommas))
+
+const withoutCommas = (text: string): string => splitEvents(text).join(" ")
+
 /** The keys that give the simulation's cluster. Its events need no budgets. */
-function describeCluster({ prepared: { plan }, cluster: { events } }: SimulationLink): object {
+function describeCluster({ prepared: { plan } }: SimulationLink, events: readonly Item[]): object {
   const { system } = plan.ample
   // The events of a large cluster can name brokers that its model leaves out.
   const configOf = ({ start }: IncidentPlan): unknown => realConfigOf(start.after)

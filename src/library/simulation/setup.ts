@@ -10,7 +10,7 @@ import { propertiesByName, type SystemExtension } from "../../formats/spec/syste
 import type { Trace } from "../../formats/trace/read.ts"
 import { describeReach } from "../../incidents/events/reach.ts"
 import { parseEvent } from "../../incidents/language/event-text.ts"
-import { joinEvents, nameOfWord, needsOf, type PlannedEvent } from "../../incidents/language/vocabulary.ts"
+import { joinEvents, nameOfWord, needsOf } from "../../incidents/language/vocabulary.ts"
 import type { FirstLeader, IncidentDescription } from "../../incidents/read/description.ts"
 import { numberEvents, readSetupKeys } from "../../incidents/read/setup.ts"
 import { type IncidentPlan, planIncident } from "../../incidents/run/plan.ts"
@@ -26,7 +26,7 @@ import type { FileKeys } from "../definition.ts"
 import { systems } from "../models.ts"
 import type { ConfigOf, StateOf } from "../types.ts"
 import type { SimulatedModel } from "./events.ts"
-import type { Extras } from "./extras.ts"
+import { type Extras, findShapingItem, type ItemEvents } from "./extras.ts"
 
 /** A setup whose files have been read, as a simulation keeps it. */
 export interface SimulationSetup<Name extends SimulatedModel = SimulatedModel>
@@ -115,23 +115,24 @@ function remember(key: string, prepared: Prepared): Prepared {
   return prepared
 }
 
-export function prepare(setup: SimulationSetup, extras: Extras): Prepared {
+/** `items` are those that need the extras. They serve only to name the position of an invalid event. */
+export function prepare(setup: SimulationSetup, extras: Extras, items: ItemEvents = []): Prepared {
   const key = cacheKeyOf(setup, extras)
-  return remember(key, recent.get(key) ?? build(copyOf(setup), extras))
+  return remember(key, recent.get(key) ?? build(copyOf(setup), extras, items))
 }
 
 /**
  * The one model for a known list of events. A large cluster is reduced for them. A small one does not depend on the
  * reduction, so it shares its model with all lists that need the same extras.
  */
-export function prepareForEvents(setup: SimulationSetup, events: readonly PlannedEvent[], extras: Extras): Prepared {
+export function prepareForEvents(setup: SimulationSetup, items: ItemEvents, extras: Extras): Prepared {
   const isSmall = (one: Prepared): boolean => one.plan.ample.reduction === undefined
   const key = cacheKeyOf(setup, extras)
   const shared = recent.get(key)
   if (shared !== undefined && isSmall(shared)) return remember(key, shared)
-  const reduced = { ...extras, reducesFor: events.map((event) => describeReach(event)) }
+  const reduced = { ...extras, reducesFor: items.flat().map((event) => describeReach(event)) }
   const ownKey = cacheKeyOf(setup, reduced)
-  const prepared = recent.get(ownKey) ?? build(copyOf(setup), reduced)
+  const prepared = recent.get(ownKey) ?? build(copyOf(setup), reduced, items)
   return isSmall(prepared) ? remember(key, { ...prepared, extras }) : remember(ownKey, prepared)
 }
 
@@ -150,7 +151,7 @@ function copyOf({ rules, properties, actions, ...data }: SimulationSetup): Simul
   return { ...data, ...JSON.parse(JSON.stringify(data)), ...code }
 }
 
-function build(setup: SimulationSetup, extras: Extras): Prepared {
+function build(setup: SimulationSetup, extras: Extras, items: ItemEvents): Prepared {
   const { rules, state, actions, properties: listed = [] } = setup
   const own = listed.filter((one) => typeof one !== "string") as readonly Property<object>[]
   const extended = systems.map((one) =>
@@ -158,7 +159,12 @@ function build(setup: SimulationSetup, extras: Extras): Prepared {
   )
   const description = describeSetup(setup, extended)
   const { vocabulary } = description
-  const events = numberEvents(extras.shaping.flatMap((text) => joinEvents([parseEvent(vocabulary, text)])))
+  const shaping = extras.shaping.flatMap((text) => joinEvents([parseEvent(vocabulary, text)]))
+  // The plan has only some of the user's events, so an error must get the index in the user's own list.
+  const events = numberEvents(shaping).map((event, at) => {
+    const index = findShapingItem(items, extras.shaping[at] as string)
+    return index < 0 ? event : { ...event, path: ["events", index] }
+  })
   const { generated = [] } = extras
   // Counting `crash-controller` as used selects a level of detail with separate controllers.
   const used = [...extras.words, ...(hasQuorumRule(setup) || countsControllers(setup) ? ["crash-controller"] : [])]

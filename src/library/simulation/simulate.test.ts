@@ -153,6 +153,13 @@ test.each([
     "did you mean acknowledged-records-survive?",
   ],
   [() => simulate(recommended, ["crash 2", ["write", "crash 2"]]), "events.1: crash 2 is not possible"],
+  [() => simulate(recommended, [["write", "write"], "add-partition nope"]), "events.1: expected a topic"],
+  [() => simulate(recommended, ["write", "write", "add-broker x" as never]), "events.2: expected"],
+  [
+    () => simulate({ ...recommended, config: { kafka: { extraAcks: [] } } }, ["write", "write acks=1"]),
+    "events.1: expected acks=all",
+  ],
+  [() => step(simulate(recommended, ["write", "write"]), "add-partition nope"), "events.2: expected a topic"],
   [() => simulate({ model: "kraft", config: { budgets: { brokerCrashes: 0 } } }), "cannot use config.budgets"],
   [() => acknowledgedRecords(simulate(recommended).state, "orders-0", { ack: 1 } as never), "found ack"],
   [() => step({ ...simulate(recommended) }, "write"), "expected a cluster from simulate or step"],
@@ -195,6 +202,15 @@ describe("a saved incident", () => {
     expect(assertTraces(file, { check: (cluster) => lostRecords(cluster, { acks: "all" }).length === 0 })).toEqual([
       file,
     ])
+  })
+
+  test("keeps an event with a comma in one piece", () => {
+    const events = ["reassign orders 3,leader", ["write", "reassign orders broker 2, broker 3"]]
+    const cluster = simulate(recommended, events as never)
+    const file = saveIncident(cluster, newFolder())
+    const replayed: unknown[] = []
+    assertTraces(file, { check: ({ results }) => replayed.push(results.map(({ parsed }) => parsed)) > 0 })
+    expect(replayed.at(-1)).toEqual(cluster.results.map(({ parsed }) => parsed))
   })
 
   test("of a replaced rule does not run without it", () => {

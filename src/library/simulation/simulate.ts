@@ -51,8 +51,8 @@ export function simulate<Name extends SimulatedModel = "kraft">(
   const read = readSetup("simulate", setup)
   const { vocabulary } = describeSetup(read)
   const items = asUsageError(() => (events as readonly Item[]).map((item) => parseItem(vocabulary, item)))
-  const all = items.flatMap((item) => item.events)
-  const prepared = prepareForEvents(read, all, extrasFor(vocabulary, all))
+  const all = items.map((item) => item.events)
+  const prepared = prepareForEvents(read, all, extrasFor(vocabulary, all.flat()))
   refuseImplausibleGuess(prepared)
   let cluster = begin(prepared)
   for (const [index, item] of items.entries()) {

@@ -9,7 +9,7 @@ import { findUnfinishedReplication } from "./replication.ts"
 import { type RequestsByTopic, type ResponsesByTopic, send } from "./requests.ts"
 import { hasQuorum, type ServerStatuses, whyUnrunnable } from "./runnable.ts"
 import { ServerMonitor } from "./server-monitor.ts"
-import { RealServers } from "./servers.ts"
+import { RealServers, type WaitForStop } from "./servers.ts"
 import { lagDetectionFactor, lagMsOf, type RealClusterOptions, sessionMsOf } from "./settings.ts"
 import { type SettleCandidate, SettleDetector } from "./settle-detector.ts"
 import { type ClusterSnapshot, fetchMetadata, takeSnapshot, withLogs } from "./snapshot.ts"
@@ -102,9 +102,9 @@ export class RealCluster {
   }
 
   /** Begins a controlled shutdown. The broker serves clients until it ends, which can need all pauses to end. */
-  stopInTime(id: number): Promise<void> {
+  beginStop(id: number): WaitForStop {
     this.#monitor.note({ is: "stop", role: "broker", id })
-    return this.#servers.stopInTime(id)
+    return this.#servers.beginStop(id)
   }
 
   /** Sends requests to the leaders and the controller of the last snapshot, and waits only for the responses. */

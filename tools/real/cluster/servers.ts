@@ -28,6 +28,9 @@ import { ZooKeeperQuorum } from "./zookeeper-quorum.ts"
 
 const serversMax = 9
 
+/** Waits until a server has exited. It throws `InconclusiveRoundError` if that takes too long. */
+export type WaitForStop = () => Promise<void>
+
 /** Starts the brokers and the quorum of a real cluster, applies server events to them, and tracks their statuses. */
 export class RealServers {
   readonly kafka: RealKafkaCluster
@@ -120,19 +123,22 @@ export class RealServers {
     const [processes, name] = this.processOf(role, id)
     if (is === "cut") this.#cutLinks(event)
     else if (is === "heal") this.#healLinks()
-    else if (is === "stop") await stopInTime(processes, name)
+    else if (is === "stop") await waitForStop(processes.stop(name), processes, name)
     else if (is !== "start" && is !== "start-empty") await processes[is](name)
     else if (role === "broker") this.kafka.restart(id)
     else this.quorum.start(id)
   }
 
   /**
-   * Shuts a broker down. Unlike `act`, it lets the broker count as up until its controlled shutdown is over, and it has
-   * no time limit.
+   * Begins to shut a broker down. Unlike `act`, it lets the broker count as up until its controlled shutdown is over. That can
+   * last as long as another broker is paused, so the time limit starts only when the caller waits.
    */
-  async stopInTime(id: number): Promise<void> {
-    await this.kafka.processes.stop(`${id}`)
-    this.#statuses = withStatusAfter(this.#statuses, { is: "stop", role: "broker", id })
+  beginStop(id: number): WaitForStop {
+    const { processes } = this.kafka
+    const stopped = processes.stop(`${id}`).then(() => {
+      this.#statuses = withStatusAfter(this.#statuses, { is: "stop", role: "broker", id })
+    })
+    return () => waitForStop(stopped, processes, `${id}`)
   }
 
   async close(): Promise<void> {
@@ -158,7 +164,7 @@ export class RealServers {
   }
 }
 
-async function stopInTime(processes: ServerProcesses, name: string): Promise<void> {
-  const isLate = await Promise.race([processes.stop(name), sleep(startupPolling.seconds * 1000, true, { ref: false })])
+async function waitForStop(stopped: Promise<void>, processes: ServerProcesses, name: string): Promise<void> {
+  const isLate = await Promise.race([stopped, sleep(startupPolling.seconds * 1000, true, { ref: false })])
   if (isLate) throw new InconclusiveRoundError("restless", `a server does not stop.\n${processes.lastLines(name)}`)
 }

@@ -11,6 +11,7 @@ import { produceTimeoutMs, responseTimeoutMs } from "../cluster/ask.ts"
 import { InconclusiveRoundError } from "../cluster/errors.ts"
 import { type ObservedCluster, RealCluster } from "../cluster/real-cluster.ts"
 import { idsOf, type ServerStatus, statusOf } from "../cluster/runnable.ts"
+import { type WaitForStop } from "../cluster/servers.ts"
 import { lagDetectionFactor, type RealClusterOptions, sessionMsOf } from "../cluster/settings.ts"
 import { findDeviations } from "../reproduce/expectation.ts"
 import { type PlannedMove, type ReproductionPlan, type ReproductionRound, stillOpen } from "../reproduce/plan.ts"
@@ -44,7 +45,7 @@ export class ReproductionRunner {
   readonly #writer: RecordWriter
   readonly #downtime = new DowntimeTracker(() => performance.now())
   /** The controlled shutdowns that began during a pause, by broker. They may not finish until the pause ends. */
-  readonly #stops = new Map<number, Promise<void>>()
+  readonly #stops = new Map<number, WaitForStop>()
   #topics: RecordedRound["topics"]
 
   private constructor(cluster: RealCluster, times: ClusterTimeouts | undefined, history: HistoryRecorder) {
@@ -105,7 +106,7 @@ export class ReproductionRunner {
   }
 
   async #stopped(): Promise<void> {
-    await Promise.all(this.#stops.values())
+    await Promise.all(this.#stops.values().map((wait) => wait()))
     this.#stops.clear()
   }
 
@@ -136,10 +137,10 @@ export class ReproductionRunner {
   async #signal(event: ServerEvent): Promise<void> {
     this.#downtime.note(event)
     if (event.is === "stop") {
-      this.#stops.set(event.id, this.cluster.stopInTime(event.id))
+      this.#stops.set(event.id, this.cluster.beginStop(event.id))
       return
     }
-    if (event.is.startsWith("start")) await this.#stops.get(event.id)
+    if (event.is.startsWith("start")) await this.#stops.get(event.id)?.()
     if (event.is !== "resume") this.#stops.delete(event.id)
     await this.cluster.act(event)
   }

@@ -129,7 +129,8 @@ function describeViolation(
   // The test has no rule `consumers-reach-the-end`. Its only consumer with final polls starts after a final fetch has
   // shown all records, so if it stops early, it has skipped the rest.
   const name = property === "consumers-reach-the-end" ? "polls-skip-nothing" : property
-  // A violation without a rule of its own goes to the last rule. For ZooKeeper, that is the most general one.
+  // A violation without a rule of its own goes to the last rule. For ZooKeeper, that is the most general one. Kafka
+  // lacks only `one-owner-per-generation`, which needs a client that joins a group, and the test has none.
   const rule = rules[name] ?? Object.values(rules).at(-1)
   const before = matters.filter(({ lines }) => lines[0] !== operation.lines[0])
   const lineOf = ({ process, request, answer }: ToldOperation) => ({

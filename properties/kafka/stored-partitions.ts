@@ -47,6 +47,10 @@ export const storedPartitions = derived(
   (state: KafkaClusterState): readonly CommittedPartition[] => storedMetadata(state).partitions,
 )
 
+/** The committed state of the partition with this name, such as `orders-0`. */
+export const findPartition = (state: KafkaClusterState, name: string | undefined): CommittedPartition | undefined =>
+  storedPartitions(state).find(({ partition }) => partition === name)
+
 /** For an invariant: the first violation among the stored partitions. As `findInEach` explains, a run skips those that are unchanged. */
 export const findInPartitions = <S extends KafkaClusterState, C = undefined>(
   state: S,

@@ -1,7 +1,6 @@
 // The sentences about a checked plan.
 
-import { storedMetadata } from "../../properties/kafka/stored-partitions.ts"
-import { findPartition } from "../incidents/events/kafka-arguments.ts"
+import { findPartition, storedMetadata } from "../../properties/kafka/stored-partitions.ts"
 import { topicOf } from "../model/broker/index.ts"
 import { groupBy } from "../support/collections.ts"
 import { joinTruncated } from "../support/nearest.ts"

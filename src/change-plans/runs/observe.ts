@@ -1,7 +1,11 @@
 // What an operator and the clients see of a settled slice.
 
-import { isKraft, type KafkaClusterState, storedMetadata } from "../../../properties/kafka/stored-partitions.ts"
-import { findPartition } from "../../incidents/events/kafka-arguments.ts"
+import {
+  findPartition,
+  isKraft,
+  type KafkaClusterState,
+  storedMetadata,
+} from "../../../properties/kafka/stored-partitions.ts"
 import { hasController } from "../../incidents/events/reasons.ts"
 import { listFindings } from "../../incidents/judge/findings/find.ts"
 import { findLosses } from "../../incidents/judge/losses/loss-watch.ts"

@@ -5,8 +5,7 @@
 // 2. A server that has failed stays down until the plan starts it, or a wait, a refused request or the end needs it.
 // 3. If absent voters form a majority and one has lost its disk, they return together and win the election.
 
-import { isKraft, type KafkaClusterState } from "../../../properties/kafka/stored-partitions.ts"
-import { findPartition } from "../../incidents/events/kafka-arguments.ts"
+import { findPartition, isKraft, type KafkaClusterState } from "../../../properties/kafka/stored-partitions.ts"
 import type { AppliedEvent } from "../../incidents/run/apply-event.ts"
 import { topicOf } from "../../model/broker/index.ts"
 import { isSameServer, type Server } from "../cluster.ts"

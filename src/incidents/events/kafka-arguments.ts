@@ -2,10 +2,10 @@
 // is impossible.
 
 import {
+  findPartition,
   isKraft,
   type KafkaClusterState,
   storedMetadata,
-  storedPartitions,
 } from "../../../properties/kafka/stored-partitions.ts"
 import { type CommittedPartition, partitionName, topicOf } from "../../model/broker/index.ts"
 import type { KraftClusterConfig } from "../../model/kraft/config.ts"
@@ -43,9 +43,6 @@ export function resolveTopic(draft: KafkaDraft, word: string): string {
   if (all.includes(word)) return word
   throw new InvalidEvent(`expected a topic of kafka.topics, found ${word}${formatSuggestion(word, all)}`)
 }
-
-export const findPartition = (state: KafkaClusterState, name: string | undefined): CommittedPartition | undefined =>
-  storedPartitions(state).find(({ partition }) => partition === name)
 
 export function findStoredPartition(draft: KafkaDraft, word?: string): CommittedPartition {
   const name = resolvePartition(draft, word)

@@ -1,11 +1,11 @@
 // The producer and the consumer of an incident. A request that fails is a result of the incident, and does not end it.
 
-import { type KafkaClusterState, replicaOf } from "../../../properties/kafka/stored-partitions.ts"
+import { findPartition, type KafkaClusterState, replicaOf } from "../../../properties/kafka/stored-partitions.ts"
 import type { Step } from "../../engine/index.ts"
 import { clientProcess, producerAcks, topicOf } from "../../model/broker/index.ts"
 import { partAt } from "../../support/validate.ts"
 import { FailedRequest, InvalidEvent, type WantedChoice } from "../language/vocabulary.ts"
-import { findPartition, type KafkaDraft, type KafkaWord, resolvePartition } from "./kafka-arguments.ts"
+import { type KafkaDraft, type KafkaWord, resolvePartition } from "./kafka-arguments.ts"
 import { explainImpossible } from "./reasons.ts"
 import { listValues } from "./step-word.ts"
 

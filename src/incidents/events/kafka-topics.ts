@@ -2,6 +2,7 @@
 // none vanishes unseen.
 
 import {
+  findPartition,
   isKraft,
   type KafkaClusterState,
   replicaOf,
@@ -14,7 +15,6 @@ import { partAt } from "../../support/validate.ts"
 import { FailedRequest, ImpossibleEvent, InvalidEvent, NeedlessEvent, UnmetNeed } from "../language/vocabulary.ts"
 import { type AdminChoice, explainAdminRefusal, findAdminObstacle, isExpansionBlocked } from "./admin-refusals.ts"
 import {
-  findPartition,
   findStoredPartition,
   type KafkaDraft,
   type KafkaWord,

@@ -1,7 +1,12 @@
 // What the events of transactions read of a cluster: whom an event means by default, and why a producer cannot do
 // something.
 
-import { type KafkaClusterState, replicaOf, storedMetadata } from "../../../properties/kafka/stored-partitions.ts"
+import {
+  findPartition,
+  type KafkaClusterState,
+  replicaOf,
+  storedMetadata,
+} from "../../../properties/kafka/stored-partitions.ts"
 import { topicOf } from "../../model/broker/index.ts"
 import { isServing } from "../../model/broker/liveness.ts"
 import type { TransactionRules } from "../../model/transactions/config.ts"
@@ -9,7 +14,7 @@ import type { TransactionalState } from "../../model/transactions/state.ts"
 import { idOf } from "../../model/transactions/transactions.ts"
 import { partAt } from "../../support/validate.ts"
 import { FailedRequest, ImpossibleEvent, InvalidEvent, parseId } from "../language/vocabulary.ts"
-import { findPartition, type KafkaDraft, resolvePartition } from "./kafka-arguments.ts"
+import { type KafkaDraft, resolvePartition } from "./kafka-arguments.ts"
 import { listValues } from "./step-word.ts"
 
 export type TransactionalCluster = KafkaClusterState & TransactionalState

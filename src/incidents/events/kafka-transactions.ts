@@ -1,7 +1,7 @@
 // The calls of transactional producers, and a consumer with read_committed. A call that fails is a result of the
 // incident, and does not end it.
 
-import { replicaOf } from "../../../properties/kafka/stored-partitions.ts"
+import { findPartition, replicaOf } from "../../../properties/kafka/stored-partitions.ts"
 import type { Model } from "../../engine/index.ts"
 import type { TxnResult } from "../../model/transactions/entries.ts"
 import type { TransactionalState } from "../../model/transactions/state.ts"
@@ -12,7 +12,7 @@ import {
   NeedlessEvent,
   type WantedChoice,
 } from "../language/vocabulary.ts"
-import { findPartition, type KafkaDraft, type KafkaWord } from "./kafka-arguments.ts"
+import type { KafkaDraft, KafkaWord } from "./kafka-arguments.ts"
 import {
   explainBusy,
   explainOutage,

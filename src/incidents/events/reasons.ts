@@ -1,14 +1,18 @@
 // Says in Kafka's and ZooKeeper's terms why a fault or a request cannot happen. A reason is given only if it holds in
 // the state.
 
-import { isKraft, type KafkaClusterState, storedMetadata } from "../../../properties/kafka/stored-partitions.ts"
+import {
+  findPartition,
+  isKraft,
+  type KafkaClusterState,
+  storedMetadata,
+} from "../../../properties/kafka/stored-partitions.ts"
 import type { Step } from "../../engine/index.ts"
 import { brokerProcess, clientProcess, noBroker, replicaName, topicOf } from "../../model/broker/index.ts"
 import { connected } from "../../model/network/channels.ts"
 import { leaderServer, type ZooKeeperState } from "../../model/zookeeper/index.ts"
 import { isRecord } from "../../support/collections.ts"
 import { controllerRequests, explainAdminRefusal, hasController } from "./admin-refusals.ts"
-import { findPartition } from "./kafka-arguments.ts"
 
 export { hasController }
 

@@ -14,7 +14,7 @@ import { applyCommitted } from "../../../src/model/zookeeper/atomic/requests.ts"
 import { serveConnect } from "../../../src/model/zookeeper/atomic/serve-connect.ts"
 import { defaultZooKeeperBehaviour as behaviour } from "../../../src/model/zookeeper/behaviour/index.ts"
 import type { Zxid } from "../../../src/model/zookeeper/data/zxid.ts"
-import { type EnsembleSetup } from "../../../src/model/zookeeper/ensemble.ts"
+import type { EnsembleSetup } from "../../../src/model/zookeeper/ensemble.ts"
 import { leaderFor, leaderServer } from "../../../src/model/zookeeper/leaders.ts"
 import type { ZkMessage } from "../../../src/model/zookeeper/messages.ts"
 import {

@@ -1,7 +1,7 @@
 /** The rules of fast leader election in older releases. Each is off unless the configuration chooses it. */
 
 import { upTo } from "../../up-to.ts"
-import { type EnsembleSetup } from "../ensemble.ts"
+import type { EnsembleSetup } from "../ensemble.ts"
 import type { Election, ReceivedVote } from "./state.ts"
 
 /** A server ended its election once it had a vote from every voter, even if the votes named different leaders. */

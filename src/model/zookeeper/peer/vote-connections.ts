@@ -1,7 +1,7 @@
 import { connected } from "../../network/channels.ts"
 import { type LinkName, linkName } from "../../network/state.ts"
 import { upTo } from "../../up-to.ts"
-import { type EnsembleSetup } from "../ensemble.ts"
+import type { EnsembleSetup } from "../ensemble.ts"
 import { serverProcess, type ZooKeeperDraft, type ZooKeeperView } from "../state.ts"
 
 /** The connection that carries the votes of two servers, among the links of the state. Only a scenario that can lose it lists it. */

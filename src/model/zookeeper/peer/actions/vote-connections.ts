@@ -1,6 +1,6 @@
 import { type Action, action } from "../../../../engine/model.ts"
 import { upTo } from "../../../up-to.ts"
-import { type EnsembleSetup } from "../../ensemble.ts"
+import type { EnsembleSetup } from "../../ensemble.ts"
 import type { ZooKeeperState } from "../../state.ts"
 import { usesNotifications } from "../notifications.ts"
 import { voteConnection } from "../vote-connections.ts"

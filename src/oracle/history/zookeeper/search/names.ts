@@ -6,7 +6,7 @@ import { childPath, firstNotBelow } from "../model/nodes.ts"
 import { parseSequenceNumber } from "../model/numbered-names.ts"
 import type { VisibleTreeWrite } from "../model/operations.ts"
 import { pathsOf } from "../steps/preconditions.ts"
-import { type OrderingStep } from "../steps/step.ts"
+import type { OrderingStep } from "../steps/step.ts"
 import type { SearchTree } from "./tree.ts"
 
 /** Lists names that a sequential node can have: up to `most` of them, the likeliest first. */

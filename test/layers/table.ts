@@ -154,7 +154,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ],
   [
     "library",
-    "change-plans commands/check commands/replay deployment engine formats incidents model properties report search support node zod fast-check immer",
+    "change-plans commands/check commands/replay deployment engine formats incidents model properties report search support node zod fast-check",
     "Typed scenarios, simulations, arbitraries, assertions, and checks of their arguments",
   ],
   [
@@ -219,7 +219,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
     "cli tools/chaos/cli tools/real/cli tools/serve/cli tools/survive/cli tools/test/cli tools/vectors/cli",
     "The table of commands",
   ],
-  ["tools/worker", "cli tools/commands tools/index", "The entry of each thread"],
+  ["tools/worker", "cli tools/commands", "The entry of each thread"],
   ["tools/bin", "cli tools/commands", "The executable"],
   ["examples", "quorate vitest kafkajs fast-check", "They import only what a user can"],
   ["examples/raft", "node", "A Raft with planted bugs, whose adapter is also a program"],

@@ -45,8 +45,6 @@ const mutants = [
     "[...steps].every((step) => accepts(step, root))",
     "accepts(0, root)",
   ],
-  ["a node with a visible move is cleared for every context", "step-search", "this.#sightings += moves.length", ""],
-  ["a cleared node hides its visible moves", "step-search", "this.#sightings += 1", ""],
   ["a part that held in a smaller set is skipped", "property-checks", "doneFor.get(one) === key", "doneFor.has(one)"],
   ["visible moves outlive new reads", "step-search", "this.#byAnswer.clear()", ""],
   ["cached answers outlive a collection", "diagram-search", "this.#selection.cache.clear()", ""],

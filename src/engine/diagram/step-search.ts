@@ -37,8 +37,6 @@ export class StepSearch {
   readonly #cleared: VisitedTriples
   /** Undefined until the rule's writes are decided. */
   #move: Move | undefined
-  /** Rises whenever the search meets a visible move, or a cleared node that has one below it. */
-  #sightings = 0
   /** What the probe knew when the visible moves were listed. They are kept by answer of an effect, and by their text. */
   #knowledge = -1
   #readsStep = false
@@ -85,13 +83,7 @@ export class StepSearch {
     const probes = this.#probes
     const answer = probes.answers.all[ofEffect] as number
     if (answer !== open) return answer > 0 && this.#searchMoves(answer, level, node, own)
-    const cleared = this.#cleared
-    if (cleared.has(node, ofEffect, ~this.probe.start)) return false
-    const before = this.#sightings
-    if (cleared.has(node, ofEffect, own)) {
-      this.#sightings += 1
-      return false
-    }
+    if (this.#cleared.has(node, ofEffect, own)) return false
     this.#meter.tick()
     const { words } = this.#nodes
     for (let at = node + header, end = at + (words[node + 1] as number); at < end; at += 2) {
@@ -103,14 +95,12 @@ export class StepSearch {
       const below = probes.next(this.probe, own, level, value)
       if (this.#search(guard, effect, level + 1, child, guardBelow, effectBelow, below)) return true
     }
-    // Without a visible move below, the property's own context makes no difference. `~this.probe.start` then stands for any context.
-    cleared.add(node, ofEffect, this.#sightings === before ? ~this.probe.start : own)
+    this.#cleared.add(node, ofEffect, own)
     return false
   }
 
   #searchMoves(answer: number, level: number, node: number, context: number): boolean {
     const moves = this.#byAnswer.get(answer) ?? this.#listVisible(answer)
-    this.#sightings += moves.length
     try {
       for (const move of moves) {
         this.#move = move

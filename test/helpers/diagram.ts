@@ -3,7 +3,7 @@
 import { excuseOutside, isOutside, stopOutside } from "../../src/engine/constraint.ts"
 import { toCanonicalJson } from "../../src/engine/data.ts"
 import { type DiagramOptions, DiagramSearch } from "../../src/engine/diagram/diagram-search.ts"
-import type { ExhaustiveReport, Model, Property } from "../../src/engine/index.ts"
+import { action, alwaysNext, type ExhaustiveReport, type Model, type Property } from "../../src/engine/index.ts"
 import { countRoots } from "../../src/engine/initial-states.ts"
 import { isViolatedOrReached, newPropertyChecker } from "../../src/engine/property-checker.ts"
 import { enabledSteps, initialState, take } from "../../src/engine/walk.ts"
@@ -106,4 +106,31 @@ export function findWrongModel(from: number, to: number): string | undefined {
     }
   }
   return undefined
+}
+
+/**
+ * Two properties that read the same, of which only the second is violated. They need so many contexts that collections come
+ * during the checks. So a number that stood for the first comes to stand for the second, which random models hardly ever show.
+ */
+export function findWrongTwin(): string | undefined {
+  type Counters = Record<"a" | "b" | "c" | "d", number>
+  const count = (name: keyof Counters, most: number) =>
+    action<Counters>(name, {
+      kind: "protocol",
+      guard: (state) => state[name] < most,
+      effect: (state) => void Object.assign(state, { [name]: state[name] + 1 }),
+    })
+  const actions = [count("a", 15), count("b", 1), count("c", 15), count("d", 15)]
+  const model = { name: "twins", initial: { a: 0, b: 0, c: 0, d: 0 }, actions }
+  const twins = [46, 45].map((sum) =>
+    alwaysNext<Counters>({
+      name: `not-at-${sum}`,
+      says: `b does not change while the sum of the others is ${sum}`,
+      broken: (was, is) => (was.b !== is.b && was.a + was.c + was.d === sum ? {} : null),
+    }),
+  )
+  const { nameLevel, sizes } = harshOptions(4)
+  const late = { ...sizes, walks: 100, firstCheck: 2 ** 30, cacheBitsMax: 8 }
+  const { verdict } = prove(model, twins, { nameLevel, sizes: late, shouldStop: () => true })
+  return verdict === "violated" ? undefined : `model twins: it ${verdict}`
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { findWrongModel, harshOptions, listDifferences, prove } from "../../../test/helpers/diagram.ts"
+import { findWrongModel, findWrongTwin, harshOptions, listDifferences, prove } from "../../../test/helpers/diagram.ts"
 import { action, afterHealing, always, alwaysForEach, alwaysNext, type Model, replay, type Step } from "../index.ts"
 import { DiagramSearch } from "./diagram-search.ts"
 
@@ -26,6 +26,8 @@ const counter = (more: object, ...actions: Model<State>["actions"]): Model<State
 })
 
 test("it agrees with plain execution on random models", () => expect(findWrongModel(0, 25)).toBeUndefined())
+
+test("a collection keeps two like properties apart", () => expect(findWrongTwin()).toBeUndefined())
 
 test.each([
   [

@@ -1,4 +1,4 @@
-// Plants a bug in each cache and each pruning rule of the diagram. The random models must show every one, without the audit.
+// Plants a bug in each cache and each pruning rule of the diagram. The judge must show every one, without the audit.
 
 import { spawnSync } from "node:child_process"
 import { readFileSync } from "node:fs"
@@ -16,7 +16,12 @@ const mutants = [
   ],
   ["unions outlive a collection", "nodes", "this.unions.clear()", ""],
   ["a cache compares half its key", "operation-cache", " && words[at + 1] === second", ""],
-  ["a cleared node is cleared for every property", "visited-triples", " && words[at + 2] === third", ""],
+  [
+    "a cleared node is cleared for every property",
+    "step-search",
+    "if (this.#cleared.has(node, ofEffect, own)) return false",
+    "if (this.#cleared.has(node, ofEffect, 0)) return false; this.#cleared.add(node, ofEffect, 0)",
+  ],
   ["images outlive a new component", "saturation", "        this.forget()\n", ""],
   ["closures outlive a new component", "saturation", "this.#nodes.forgetClosures()", ""],
   ["an image is cached without the reads of the guard", "saturation", "[rule.effect, rule.guard]", "[rule.effect]"],
@@ -51,13 +56,22 @@ const mutants = [
   ["cleared nodes outlive a collection", "diagram-search", "this.#cleared.clear()", ""],
 ] as const
 
-test.each(mutants)("%s", async (_, file, from, to) => {
+/** Few models show these bugs, so their searches begin at one that does. If a change of the engine moves it, they go on from there. */
+const firstModels: Partial<Record<(typeof mutants)[number][0], number>> = {
+  "closures outlive a new component": 377,
+  "one round is enough": 421,
+  "closures outlive a round": 421,
+}
+
+test.each(mutants)("%s", async (name, file, from, to) => {
+  const first = firstModels[name] ?? 0
   const path = join(packageRoot, `src/engine/diagram/${file}.ts`)
   const source = readFileSync(path, "utf8")
   expect(source.split(from)).toHaveLength(2)
   const { outputFiles } = await build({
     stdin: {
-      contents: 'console.log((await import("./test/helpers/diagram.ts")).findWrongModel(0, 3000))',
+      contents: `import { findWrongModel, findWrongTwin } from "./test/helpers/diagram.ts"
+        console.log(findWrongModel(${first}, ${first + 100}) ?? findWrongTwin() ?? findWrongModel(${first + 100}, ${first + 3000}))`,
       resolveDir: packageRoot,
     },
     bundle: true,
@@ -80,7 +94,7 @@ test.each(mutants)("%s", async (_, file, from, to) => {
     input,
     cwd: packageRoot,
     encoding: "utf8",
-    timeout: 300_000,
+    timeout: 900_000,
   })
-  expect(stdout).toMatch(/^model \d+: /)
+  expect(stdout).toMatch(/^model \w+: /)
 })

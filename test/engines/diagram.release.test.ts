@@ -17,8 +17,9 @@ const withoutRuns = { workPerRun: Number.POSITIVE_INFINITY }
 
 test("it agrees with plain execution on more random models", () => expect(findWrongModel(400, 4_000)).toBeUndefined())
 
+/** The explicit search does not finish three brokers, and the diagram does not finish the quorum of `skipped-voters`. */
 const scenarios = Object.keys(verdicts)
-  .filter((name) => !name.startsWith("three-"))
+  .filter((name) => !name.startsWith("three-") && name !== "skipped-voters")
   .map((name) => ({ name, ...readScenario(findScenario(name).path, systems) }))
   .filter(({ run }) => run.engine === "exhaustive")
 

@@ -21,8 +21,8 @@ describe.each([
 ])("%s", (name, words, verdict) => {
   test.each([[["forgotten-epoch"]], [undefined]])(
     "goes on after a bug that no release fixes, with a trace that replays: %j",
-    (knownDefects) => {
-      const { code, out } = check({ knownDefects }, ...words, "--json", "--trace-dir", join(root, name))
+    (knownBugs) => {
+      const { code, out } = check({ knownBugs }, ...words, "--json", "--trace-dir", join(root, name))
       const report = JSON.parse(out)
       expect([code, report.verdict]).toEqual([0, verdict])
       expect(report.knownBugs).toMatchObject([{ id: "forgotten-epoch", property: "epochs-stay", length: 3 }])
@@ -35,7 +35,7 @@ describe.each([
   test.each([
     [{ allowedLosses: {}, config: { budgets: { wipes: 0 } } }, ["--strict"], "epochs-stay"],
     [{ config: { rules: { restart: "keepsEpoch" } } }, ["--strict"], "values-stay"],
-    [{ knownDefects: undefined, failOn: ["forgotten-epoch"] }, [], "epochs-stay"],
+    [{ knownBugs: undefined, failOn: ["forgotten-epoch"] }, [], "epochs-stay"],
     [{}, ["--set", "rules.restart=forgetsEpoch"], "epochs-stay"],
     [{}, ["--set", "rules={restart: forgetsEpoch}"], "epochs-stay"],
   ])("exempts nothing of %j with %j", (keys, more, property) => {
@@ -98,7 +98,7 @@ test("a saved search, which fixes the known bugs from the start, says so and nam
 test("a saved search goes on after a bug that its scenario does not list, with the verdict of a new one", () => {
   const words = ["--engine", "exhaustive", "--set", "nodes=2", "--checkpoint", join(root, "unlisted.search")]
   for (const _ of ["new", "resumed"]) {
-    const { out, err } = check({ knownDefects: undefined }, ...words, "--json")
+    const { out, err } = check({ knownBugs: undefined }, ...words, "--json")
     expect(JSON.parse(out)).toMatchObject({ verdict: "holds", tolerated: [{ because: "unfixed-bug" }] })
     expect(err).toContain("add: knownBugs: [forgotten-epoch]")
   }
@@ -143,7 +143,7 @@ test.each([[[]], [["--strict"]], [["--set", "rules.copying=toFirstLife"]]])(
 )
 
 test.each([
-  [{ knownDefects: ["forgoten-epoch"] }, "transcripts/unknown-bug.txt"],
+  [{ knownBugs: undefined, knownDefects: ["forgoten-epoch"] }, "transcripts/unknown-bug.txt"],
   [{ allowedLosses: { wipe: [] } }, "transcripts/unknown-budget.txt"],
   [{ allowedLosses: { wipes: ["value-stay"] } }, "transcripts/unknown-property.txt"],
   [{ vary: { size: [{ node: 2 }] } }, "transcripts/vary-unknown-key.txt"],

@@ -2,7 +2,7 @@ import { Kafka, logLevel } from "kafkajs"
 import { startCluster } from "quorate"
 import { expect, onTestFinished, test } from "vitest"
 
-test("each order is read, although requests fail", { timeout: 120_000 }, async () => {
+test("each order is read, although requests fail", { timeout: 180_000 }, async () => {
   const cluster = await startCluster({ topics: { orders: 1 } })
   const kafka = new Kafka({ brokers: cluster.brokers, logLevel: logLevel.NOTHING })
   const producer = kafka.producer()
@@ -20,5 +20,6 @@ test("each order is read, although requests fail", { timeout: 120_000 }, async (
   await consumer.subscribe({ topic: "orders", fromBeginning: true })
   await consumer.run({ eachMessage: async ({ message }) => void read.add(`${message.value}`) })
   await expect.poll(() => [crash, loss, rebalance].every((fault) => fault.hasFired), { timeout: 60_000 }).toBe(true)
-  expect([...read]).toEqual(["first", "second"])
+  // All three faults can fire before the consumer has read the second order.
+  await expect.poll(() => [...read], { timeout: 60_000 }).toEqual(["first", "second"])
 })

@@ -25,11 +25,8 @@ export class LayeredWay {
   #idleTurns = 0
 
   constructor(parts: WayParts, target: Int32Array) {
-    let root = terminal
-    for (let level = parts.levels.count - 1; level >= 0; level -= 1)
-      root = parts.nodes.fromEdges(level, new Map([[0, root]]))
     this.#parts = parts
-    this.#layers = [{ root }]
+    this.#layers = [{ root: parts.nodes.withInitialAbove(parts.levels.count, terminal) }]
     this.#visit = { row: target }
   }
 

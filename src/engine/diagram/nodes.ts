@@ -121,6 +121,11 @@ export class Nodes {
     return this.make(level, from)
   }
 
+  /** Puts the initial values, which are 0, on all levels above a node of this level. */
+  withInitialAbove(level: number, node: number): number {
+    return level === 0 ? node : this.withInitialAbove(level - 1, this.fromEdges(level - 1, new Map([[0, node]])))
+  }
+
   /** Like `make`, for edges in any order. Those with the same value are united. */
   gather(level: number, from: number): number {
     const { stack } = this

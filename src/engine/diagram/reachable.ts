@@ -37,9 +37,7 @@ export class Reachable {
   /** Each of its states is reachable, by way of states in this set. */
   get root(): number {
     if (this.#top === undefined) return this.#before
-    let node = this.#nodes.fromEdges(this.#level, this.#top.edges)
-    for (let level = this.#level - 1; level >= 0; level -= 1) node = this.#nodes.fromEdges(level, new Map([[0, node]]))
-    return node
+    return this.#nodes.withInitialAbove(this.#level, this.#nodes.fromEdges(this.#level, this.#top.edges))
   }
 
   /** Goes on until the set is complete, or the meter pauses it. */

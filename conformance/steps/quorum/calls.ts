@@ -91,6 +91,7 @@ export const actionsWithoutCalls: Readonly<Record<string, string>> = {
   LoseSnapshot: "Only releases before 3.6 use a snapshot that is not on disk",
   DeleteSnapshot: "Kafka's log on files refuses to start without the snapshot, and the log here is in memory",
   StopController: "It ends the process of a combined node, and conformance/survive compares that",
+  HandOverQuorum: "It ends the process of a combined node, and conformance/survive compares that",
   FetchAsFormerLeader: "It needs a combined node, and conformance/survive compares that",
   FailToLoadSnapshot: "It follows DeleteSnapshot",
   RestoreSnapshot: "It follows DeleteSnapshot",

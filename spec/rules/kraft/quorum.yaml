@@ -565,7 +565,8 @@
     With process.roles=broker,controller, one process runs both roles, so they start, crash and halt together.
   details: >-
     In a controlled shutdown, the broker stops first.
-    The broker's controlled shutdown needs the quorum, so the controller keeps running until that is complete. Both
+    The broker's controlled shutdown needs the quorum, so the controller keeps running until that is complete.
+    If it leads the quorum, it then resigns, and votes for its successor before it stops. Both
     roles share one metadata log, which is in the first of log.dirs unless metadata.log.dir names another directory.
     A broker reaches even its own controller over the network, so a firewall can still separate them.
   source:

@@ -106,3 +106,10 @@ test("a former leader exits if it comes back with an empty disk before another i
   expect(running(threeNodes(), ["crash 3", "crash 2", "lose-disk 2"])).toEqual(["1,2", "1,2"])
   expect(running(threeNodes(), ["crash 1", "lose-disk 1"])).toEqual(["1,2,3", "1,2,3"])
 })
+
+test("a quorum leader that stops votes for the last other controller, and so survives the loss of its disk", () => {
+  const setup = { extends: "recommended", config: { kraft: { combined: true, staticQuorum: true } } }
+  const runningAfter = (ending: string) => running(setup, ["write", "stop 3", ending, "lose-disk 1"])
+  expect(runningAfter("stop 1")).toEqual(["1,2", "1,2"])
+  expect(runningAfter("crash 1")).toEqual(["2", "2"])
+})

@@ -58,6 +58,7 @@ export interface KraftChoices {
   FetchOffset: { member: number; broker: number }
   FinishRead: { partition: string; broker: number }
   GiveUpRecord: { producer: number }
+  HandOverQuorum: { broker: number; voter: number; successor: number }
   HandleAddPartitions: { call: string; broker: number }
   HandleAlterPartition: { broker: number }
   HandleAlterPartitionResponse: { broker: number }

@@ -6,12 +6,12 @@
 
 import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../engine/model.ts"
-import type { BrokerId } from "../broker/index.ts"
 import { isUp } from "../broker/liveness.ts"
 import { connected } from "../network/channels.ts"
 import { startBroker, stopBroker } from "./brokers/processes.ts"
 import type { CombinedNode, Kraft } from "./kraft.ts"
 import { committedVersion } from "./metadata-log.ts"
+import { type Handover, handOver, needsVoteOfLeader } from "./quorum/handover.ts"
 import { changeVoter, fail } from "./quorum/leadership.ts"
 import { formatController, hasStaticVoters } from "./quorum/new-disk.ts"
 import {
@@ -120,18 +120,38 @@ function listControllerRules(kraft: Kraft): Readonly<Record<string, NodeRule>> {
 }
 
 /** The controller of a node whose broker has stopped follows it, once the broker's last change is committed or has timed out. */
+const mayStopController = (kraft: Kraft, state: State, node: CombinedNode): boolean =>
+  !isUp(state, node.broker) &&
+  runsController(state, node) &&
+  (committedVersion(state).metadata.brokers[node.broker]?.isFenced !== false ||
+    !kraft.isActive(state) ||
+    staysWithoutMajority(kraft, state))
+
 const stopController = (kraft: Kraft): KraftAction =>
-  action<KraftCluster, VoterChoice & { readonly broker: BrokerId }>("StopController", {
+  action<KraftCluster, CombinedNode>("StopController", {
     kind: "protocol",
     cites: ["kraft.combined-node"],
     choices: kraft.nodes,
-    guard: (state, node) =>
-      !isUp(state, node.broker) &&
-      runsController(state, node) &&
-      (committedVersion(state).metadata.brokers[node.broker]?.isFenced !== false ||
-        !kraft.isActive(state) ||
-        staysWithoutMajority(kraft, state)),
+    guard: (state, node) => mayStopController(kraft, state, node),
     effect: (draft, { voter }) => stopCleanly(draft, voter),
+  })
+
+/**
+ * A leader that stops votes for its successor first. That matters only if the others are too few to elect one later.
+ * `StopController` stays possible, because the wait for a successor has a timeout.
+ */
+const handOverQuorum = (kraft: Kraft, ids: readonly VoterId[]): KraftAction =>
+  action<KraftCluster, CombinedNode & Handover>("HandOverQuorum", {
+    kind: "protocol",
+    cites: ["kraft.combined-node", "kraft.resignation"],
+    choices: kraft.nodes.flatMap((node) =>
+      ids.filter((id) => id !== node.voter).map((successor) => ({ ...node, successor })),
+    ),
+    guard: (state, choice) => mayStopController(kraft, state, choice) && needsVoteOfLeader(kraft, state, choice),
+    effect(draft, choice) {
+      handOver(kraft, draft, choice)
+      stopCleanly(draft, choice.voter)
+    },
   })
 
 function withRule(
@@ -187,11 +207,19 @@ const fetchAsFormerLeader = (kraft: Kraft): KraftAction =>
   })
 
 /** The quorum's actions, for a cluster in which some controllers share their process with a broker. */
-export function ofControllersInNodes(kraft: Kraft, actions: readonly KraftAction[]): readonly KraftAction[] {
+export function ofControllersInNodes(
+  kraft: Kraft,
+  ids: readonly VoterId[],
+  actions: readonly KraftAction[],
+): readonly KraftAction[] {
   if (kraft.nodes.length === 0) return actions
   const rules = listControllerRules(kraft)
   const nodeOf = (choice: unknown) => kraft.nodes.find(({ voter }) => voter === (choice as VoterChoice).voter)
-  const joined = [...(hasStaticVoters(kraft) ? [fetchAsFormerLeader(kraft)] : []), ...actions].map((one) => {
+  const joined = [
+    ...(hasStaticVoters(kraft) ? [fetchAsFormerLeader(kraft)] : []),
+    handOverQuorum(kraft, ids),
+    ...actions,
+  ].map((one) => {
     const rule = rules[one.name]
     return rule ? withRule(one, rule, nodeOf) : withCrashedBrokers(kraft, one)
   })

@@ -1,6 +1,8 @@
 import { brokerProcess } from "../../../src/model/broker/names.ts"
+import type { CombinedNode } from "../../../src/model/kraft/kraft.ts"
 import { append, newestVersion } from "../../../src/model/kraft/metadata-log.ts"
 import { controllerProcess } from "../../../src/model/kraft/names.ts"
+import type { VoterId } from "../../../src/model/kraft/quorum/voters.ts"
 import type { MetadataImage } from "../../../src/model/kraft/state.ts"
 import { peekMessage } from "../../../src/model/network/channels.ts"
 import { toLayered } from "../../../src/model/tables.ts"
@@ -91,10 +93,15 @@ export class ControlPlaneDriver {
     const { state, kraft } = this.#cluster
     this.#forgetUnreadVersions()
     return runRounds(
-      () => this.#quorumRound() || this.#brokerRound() || kraft.nodes.some((node) => this.take("StopController", node)),
+      () => this.#quorumRound() || this.#brokerRound() || kraft.nodes.some((node) => this.#stopController(node)),
       () => state,
       kraft.kafka.partitions.length,
     )
+  }
+
+  #stopController(node: CombinedNode): boolean {
+    const handsOver = (successor: VoterId): boolean => this.take("HandOverQuorum", { ...node, successor })
+    return this.#cluster.voters.some(handsOver) || this.take("StopController", node)
   }
 
   /** Takes the possible steps between the controller and each broker, and returns whether there were any. */

@@ -34,7 +34,8 @@ type QuorumSteps = Record<
 > &
   Record<"RequestVote" | "AnnounceLeader", { readonly from: VoterId; readonly to: VoterId }> &
   Record<"FetchMetadataLog", OfVoter & Newest> &
-  Record<"StopController", OfVoter & OfBroker>
+  Record<"StopController", OfVoter & OfBroker> &
+  Record<"HandOverQuorum", OfVoter & OfBroker & { readonly successor: VoterId }>
 
 type ControlSteps = Record<
   "RegisterBroker" | "LearnRegistration" | "SendHeartbeat" | "AssignReplicasToDirs",

@@ -70,7 +70,9 @@ const whileActive = (
  */
 export const kraftActions = (kraft: Kraft, budgets: Budgets, voters: readonly VoterId[]): Action<KraftCluster>[] => [
   ...checkpointActions(kraft.kafka),
-  ...(voters.length === 0 ? quorumActions(kraft) : ofControllersInNodes(kraft, votersActions(kraft, voters, budgets))),
+  ...(voters.length === 0
+    ? quorumActions(kraft)
+    : ofControllersInNodes(kraft, voters, votersActions(kraft, voters, budgets))),
   ...ofBrokersInNodes(kraft, listOtherActions(kraft, budgets, voters)),
 ]
 

@@ -58,6 +58,7 @@ const actionDescriptions: ActionDescriptions = {
   FailToLoadSnapshot: [voter, "finds no snapshot to load"],
   StopLeading: [voter, "begins a controlled shutdown"],
   FetchAsFormerLeader: [voter, "fetches from another voter", "minor"],
+  HandOverQuorum: [voter, "resigns and votes for controller {successor}"],
   StopController: [voter, "stops after its broker", "minor"],
   ResignWithoutMajority: [voter, "stops receiving fetches from a majority"],
   TimeOutEarly: [voter, "times out early"],
@@ -129,7 +130,7 @@ function describeVoter(
   if (was === undefined || was === is) return []
   const who = formatController(id)
   if (is.failure !== undefined && was.failure !== is.failure) return [{ who, does: controllerFailures[is.failure] }]
-  if (was.isUp && !is.isUp) return [{ who, does: step.action.startsWith("Stop") ? "stops" : "crashes" }]
+  if (was.isUp && !is.isUp) return [{ who, does: /^(Stop|HandOver)/.test(step.action) ? "stops" : "crashes" }]
   if (is.isUp && !was.isUp) {
     const hasLostDisk =
       step.action === "RestartBrokerWithoutDisk" && lastVersionOf(after, id).offset < lastVersionOf(before, id).offset

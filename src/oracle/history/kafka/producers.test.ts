@@ -147,6 +147,11 @@ test("a deletion up to the high watermark takes all that was sent before it, wha
   expect(outcomeOf([sent, deletes, wrote("ann", "c", 12), fetched("", final)], others)).toBe(lost)
 })
 
+test("without a response, such a deletion may hide any loss, so the history does not pass", () => {
+  const asks = { process: "admin", type: "invoke", f: "delete-records", partition: "t-0", offset: -1 }
+  expect(outcomeOf([asks, wrote("ann", "a", 0), fetched("", final)])).toBe("undecided")
+})
+
 test("a broker notes the high watermark before it reads, so records may lie above it", () => {
   const sent = [wrote("ann", "a", 0), wrote("ann", "b", 1, { acks: 1 }), fetched("0a 1b", { highWatermark: 1 })]
   expect(outcomeOf(sent)).toBe("passed")

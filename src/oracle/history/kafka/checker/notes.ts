@@ -81,6 +81,11 @@ const kinds = {
     "partitions of deleted topics",
     "A deletion takes effect at an unknown time, so it may hide a lost or skipped record.",
   ],
+  endlessDeletions: [
+    "partition with a delete-records of offset -1 and an unknown result",
+    "partitions with a delete-records of offset -1 and an unknown result",
+    "It may have deleted any record, so losses are not detected. Name the offset in that request.",
+  ],
   unjudgedAnswers: [
     "response to epoch-end or about the earliest offset",
     "responses to epoch-end or about the earliest offset",
@@ -99,8 +104,8 @@ export interface CoverageNotes {
   leftOut(): readonly LeftOut[]
 }
 
-/** These kinds mean that the history itself is inconsistent, so it cannot pass. */
-const undecidedKinds: readonly (keyof typeof kinds)[] = ["withoutBegin", "unmatchedEnds"]
+/** With one of these kinds, a loss may not show at all, so the history cannot pass. */
+const undecidedKinds: readonly (keyof typeof kinds)[] = ["withoutBegin", "unmatchedEnds", "endlessDeletions"]
 
 const errorsMost = 5
 

@@ -31,6 +31,10 @@ export function newRecordDeletions(cluster: KafkaCheckerState): RecordDeletions 
       const latest = new Map<PartitionHistory, number>()
       for (const { partition, until } of upToTheEnd.values())
         latest.set(partition, Math.max(until, latest.get(partition) ?? 0))
+      cluster.notes.count(
+        "endlessDeletions",
+        [...latest.values()].filter((until) => until === Number.POSITIVE_INFINITY).length,
+      )
       for (const [partition, until] of latest)
         for (const { offset, batch, by } of partition.log.entries.values())
           if ((batch?.sentAt ?? (by[0] as number)) < until) partition.start = Math.max(partition.start, offset + 1)

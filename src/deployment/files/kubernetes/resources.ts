@@ -99,7 +99,9 @@ function slim(resource: KubernetesResource): KubernetesResource {
     new YamlPart(file, line, { entries: new Map([...(part?.entries ?? [])].filter(([key]) => keys.includes(key))) })
   if (ofOperators.test(type)) return resource
   const entries = new Map(only(root, needed.get(type) ?? ["spec"]).entries)
-  entries.set("metadata", only(root.at("metadata"), ["labels", "ownerReferences"]))
+  // A pod's variables can refer to its annotations. Those of other workloads are in their template.
+  const ofPod = type === "Pod" ? ["annotations"] : []
+  entries.set("metadata", only(root.at("metadata"), ["labels", "ownerReferences", ...ofPod]))
   entries.set("status", only(root.at("status"), ["phase"]))
   return { ...resource, root: new YamlPart(file, line, { entries }) }
 }

@@ -120,6 +120,16 @@ test("pods with different settings are read one by one", () => {
   )
 })
 
+test("a variable can refer to an annotation of its pod", () => {
+  const rack = { fieldRef: { fieldPath: "metadata.annotations['rack']" } }
+  const variables = env({ ...roles, KAFKA_NODE_ID: "1", KAFKA_BROKER_RACK: rack })
+  const pod = resource("v1", "Pod", "kafka", {
+    metadata: { name: "kafka", annotations: { rack: "east" } },
+    spec: { containers: [{ name: "kafka", image: "apache/kafka:3.9.1", env: variables }] },
+  })
+  expect(linesOf(readResources(pod))).toEqual([expect.stringContaining("broker.rack=east")])
+})
+
 describe("an init container copies the settings", () => {
   const file = configMap("settings", {
     "server.properties": "# ours\nprocess.roles=broker\nlog.dir=/bitnami/kafka/data\n",

@@ -102,8 +102,10 @@ export function explainVerdict(checked: CheckResult): string {
   if (inconclusive !== undefined) return inconclusive
   if (report.engine === "random")
     return hasCheckedAnything(verdict, report) ? describeWithCaveats(checked) : nothingChecked
-  if (report.untraced !== undefined)
-    return `Undecided: the decision diagram has a state that violates ${report.untraced}, but the check ended before it had found the steps to that state. Use a longer --budget.`
+  if (report.untraced !== undefined) {
+    const found = `${isGoalSearch ? "reaches" : "violates"} ${report.untraced}`
+    return `Undecided: the decision diagram has a state that ${found}, but the check ended before it had found the steps to that state. Use a longer --budget.`
+  }
   const { provedDepth, properties } = report
   const isHealingOpen = properties.some(
     (one) => ["afterHealing", "leadsTo"].includes(one.kind) && one.verdict === "undecided",

@@ -1,9 +1,10 @@
-import { expect, test } from "vitest"
+import { expect, onTestFinished, test, vi } from "vitest"
 import { z } from "zod"
 import { systems } from "../../../properties/systems.ts"
 import { compose, kraftNodes, threeReplicas } from "../../../test/helpers/survive/operator-files.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/helpers/toy-io.ts"
 import { planClusterSearches, planProofs } from "../../deployment/index.ts"
+import { DiagramSearch } from "../../engine/diagram/diagram-search.ts"
 import { action, afterHealing, always, alwaysNext, type Property, sometimes } from "../../engine/index.ts"
 import { toOverride } from "../../formats/spec/overrides.ts"
 import { system } from "../../index.ts"
@@ -64,6 +65,21 @@ test("it finds a violation far below the explicit search", () => {
     broken: (state) => (names.slice(20).every((name) => state[name]) ? {} : null),
   })
   expect(check(property)).toMatchObject({ code: 1, violations: [{ property: "asked", length: 12 }], diagram: {} })
+})
+
+test.each([
+  [[], "violates asked"],
+  [["--goal", "asked"], "reaches asked"],
+])("if time ends before it has the steps to such a state, it says so (%j)", (options, found) => {
+  const isOn = (state: Switches) => names.slice(20).every((name) => state[name])
+  const property =
+    options.length > 0
+      ? sometimes<Switches>({ ...named, reached: (_, state) => isOn(state) })
+      : always<Switches>({ ...named, broken: (state) => (isOn(state) ? {} : null) })
+  const advance = vi.spyOn(DiagramSearch.prototype, "advance").mockReturnValue(undefined)
+  const untraced = vi.spyOn(DiagramSearch.prototype, "untraced", "get").mockReturnValue("asked")
+  onTestFinished(() => [advance, untraced].forEach((spy) => void spy.mockRestore()))
+  expect(check(property, ...options, "--budget", "7s")).toMatchObject({ code: 2, text: expect.stringContaining(found) })
 })
 
 test("an error of the model's code is shown, however deep its state lies", () => {

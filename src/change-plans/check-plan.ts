@@ -134,11 +134,11 @@ class PlanChecker {
         const bug = this.#fails(harm) ? this.#blame(assessment, harm, overrides) : undefined
         return { bug, harm: bug === undefined ? harm : { ...harm, cause: toBugCause(bug) } }
       })
-      const excused = blamed.find(({ bug, harm }) => bug !== undefined && !this.#fails(harm))
-      if (excused?.bug === undefined)
+      const known = blamed.find(({ bug, harm }) => bug !== undefined && !this.#fails(harm))
+      if (known?.bug === undefined)
         return { assessment: { ...assessment, harms: blamed.map(({ harm }) => harm) }, tolerated, cache }
-      tolerated.push(toFinding(assessment, excused.harm, cache))
-      overrides = [...overrides, ...collectFixes([excused.bug])]
+      tolerated.push(toFinding(assessment, known.harm, cache))
+      overrides = [...overrides, ...collectFixes([known.bug])]
     }
   }
 

@@ -25,7 +25,7 @@ export const listConstraintTests = <S extends object>(model: Model<S>): readonly
   model.constraint === undefined ? [] : [always({ ...named, broken: (state) => (isOutside(model, state) ? {} : null) })]
 
 /** Changes the deadlock and liveness properties, so that a run which stops outside the constraint does not violate them. */
-export function excuseOutside<S extends object>(
+export function exemptOutside<S extends object>(
   model: Model<S>,
   properties: readonly Property<S>[],
 ): readonly Property<S>[] {

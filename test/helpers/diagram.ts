@@ -1,6 +1,6 @@
 // The judge of the decision diagram. It compares each result with a search that runs the model's plain code on whole states.
 
-import { excuseOutside, isOutside, stopOutside } from "../../src/engine/constraint.ts"
+import { exemptOutside, isOutside, stopOutside } from "../../src/engine/constraint.ts"
 import { toCanonicalJson } from "../../src/engine/data.ts"
 import { type DiagramOptions, DiagramSearch } from "../../src/engine/diagram/diagram-search.ts"
 import { action, alwaysNext, type ExhaustiveReport, type Model, type Property } from "../../src/engine/index.ts"
@@ -29,7 +29,7 @@ export function prove<S extends object>(
 /** The figures, and the names of the properties that are violated or reached. */
 function searchPlainly<S extends object>(given: Model<S>, properties: readonly Property<S>[]) {
   const model = stopOutside(given)
-  const judged = excuseOutside(given, properties)
+  const judged = exemptOutside(given, properties)
   const checker = newPropertyChecker(judged)
   const states = new Map([[toCanonicalJson(initialState(model)), initialState(model)]])
   const found = new Set<string>()

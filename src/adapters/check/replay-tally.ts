@@ -1,7 +1,7 @@
 // Whether the runs of a passing replay have had the events of their file. A replay shows something only in those that have.
 //
-// A skipped event is excused if the nodes behave differently than when the run was saved, as they do after a fix. Only
-// the events of single nodes have an `id`, and only those can be excused.
+// A skipped event is exempt if the nodes behave differently than when the run was saved, as they do after a fix. Only
+// the events of single nodes have an `id`, and only those can be exempt.
 
 import { formatCount, formatList } from "../../support/text.ts"
 import type { AdapterEvents, AdapterRun, FinishedAdapterRun } from "../result/finished-run.ts"
@@ -23,9 +23,9 @@ function explainLack(event: AdapterEvent): string {
 }
 
 export class ReplayTally {
-  /** The runs that have skipped no event, or only excused ones. */
+  /** The runs that have skipped no event, or only exempt ones. */
   wholeRunCount = 0
-  /** The numbers of the excused events, from 1. */
+  /** The numbers of the exempt events, from 1. */
   readonly skippedEvents = new Set<number>()
   readonly #events: AdapterEvents
   readonly #isLacking: (event: AdapterEvent) => boolean
@@ -37,17 +37,17 @@ export class ReplayTally {
     this.#isLacking = isLacking
   }
 
-  count({ run, excusedEvents = [] }: FinishedAdapterRun): void {
+  count({ run, exemptEvents = [] }: FinishedAdapterRun): void {
     this.#runCount += 1
     // A run without any of its events has checked nothing.
-    const isExcused = (event: AdapterEvent): boolean =>
-      run.events.length > 0 && "id" in event && excusedEvents.includes(event.id)
+    const isExempt = (event: AdapterEvent): boolean =>
+      run.events.length > 0 && "id" in event && exemptEvents.includes(event.id)
     const skipped = this.#events
-      .filter((event) => !isExcused(event))
+      .filter((event) => !isExempt(event))
       .find((event, index) => keyOf(run.events[index]) !== keyOf(event))
     if (skipped === undefined) {
       this.wholeRunCount += 1
-      for (const [at, event] of this.#events.entries()) if (isExcused(event)) this.skippedEvents.add(at + 1)
+      for (const [at, event] of this.#events.entries()) if (isExempt(event)) this.skippedEvents.add(at + 1)
       return
     }
     const reason = this.#isLacking(skipped) ? explainLack(skipped) : "was not possible at its moment"
@@ -57,8 +57,8 @@ export class ReplayTally {
 
   listNotes(): readonly string[] {
     const names = [...this.skippedEvents].map((number) => `${number} (${this.#events[number - 1]?.op})`)
-    const excused = `Skipped: event${names.length > 1 ? "s" : ""} ${formatList(names)}. With this adapter, the nodes have other roles or messages at that moment, as is usual after a fix.`
+    const exempt = `Skipped: event${names.length > 1 ? "s" : ""} ${formatList(names)}. With this adapter, the nodes have other roles or messages at that moment, as is usual after a fix.`
     const partial = `${this.wholeRunCount} of ${formatCount(this.#runCount, "run")} had all events. ${this.#lastSkip}`
-    return [...(names.length > 0 ? [excused] : []), ...(this.wholeRunCount < this.#runCount ? [partial] : [])]
+    return [...(names.length > 0 ? [exempt] : []), ...(this.wholeRunCount < this.#runCount ? [partial] : [])]
   }
 }

@@ -80,7 +80,7 @@ export interface FinishedAdapterRun {
   /** Only after a stall: the same run with other endings, in which a lost write would show. */
   readonly listLossProbes?: (() => Iterable<AdapterRun>) | undefined
   /** Of a replay: the ids of the events that it has done without, because the nodes behave differently than when the run was saved. */
-  readonly excusedEvents?: readonly number[]
+  readonly exemptEvents?: readonly number[]
   /** After the failure of a node in a random run: the same run, but it goes on past that event. */
   readonly detour?: RandomNodeRun | undefined
 }

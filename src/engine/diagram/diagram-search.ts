@@ -1,7 +1,7 @@
 // Proves the properties of a model with a decision diagram, a slice of time after another. README.md explains the method.
 
 import { reportActionCoverage, withoutUnbudgetedActions } from "../budgets.ts"
-import { excuseOutside } from "../constraint.ts"
+import { exemptOutside } from "../constraint.ts"
 import { isRoot, withoutRoot } from "../initial-states.ts"
 import type { Model } from "../model.ts"
 import type { Property, Sometimes } from "../property.ts"
@@ -96,7 +96,7 @@ export class DiagramSearch {
     const [nodes, meter] = [new Nodes(sizes.cacheBitsMin), new Meter(sizes.interval)]
     const diagram = { nodes, levels, meter, probes: new Probes(queries, levels) }
     this.#model = model
-    this.#properties = excuseOutside(model, properties)
+    this.#properties = exemptOutside(model, properties)
     this.#options = options
     this.#sizes = sizes
     this.#queries = queries

@@ -5,7 +5,7 @@ import { invariant, OtherThreadFailed, QuorateError } from "../../support/errors
 import { reportActionCoverage, withoutUnbudgetedActions } from "../budgets.ts"
 import { checkProperties } from "../check-model.ts"
 import { checkOptions } from "../check-options.ts"
-import { excuseOutside } from "../constraint.ts"
+import { exemptOutside } from "../constraint.ts"
 import { findSafetyViolation } from "../first-unsafe.ts"
 import { isRoot, withoutRoot } from "../initial-states.ts"
 import type { RowModel, RowSplits } from "../memo/row-model.ts"
@@ -92,7 +92,7 @@ function searchAll<S extends object>(
   resolved: ResolvedOptions,
 ): ExhaustiveReport {
   checkProperties(given)
-  const properties = excuseOutside(model, given)
+  const properties = exemptOutside(model, given)
   const { crew, healing } = resolved
   const judged = properties.filter(({ kind }) => healing || kind !== "afterHealing")
   if (resolved.symmetry) refuseAsymmetry(model, judged)

@@ -4,7 +4,7 @@
 
 import { OtherThreadFailed } from "../../support/errors.ts"
 import { withoutUnbudgetedActions } from "../budgets.ts"
-import { excuseOutside } from "../constraint.ts"
+import { exemptOutside } from "../constraint.ts"
 import { sameData } from "../data.ts"
 import { newRowModel, type RowModel, type RowSplits } from "../memo/row-model.ts"
 import type { Model } from "../model.ts"
@@ -138,7 +138,7 @@ export function joinSearch<S extends object>(
   try {
     const { thread, board } = setUpThread(
       reorderActions(withoutUnbudgetedActions(model), memory.actions),
-      excuseOutside(model, properties),
+      exemptOutside(model, properties),
       { ...options, splits: memory.splits, choiceBounds: memory.choiceBounds },
       memory,
       me,

@@ -4,7 +4,7 @@
 import { withoutUnbudgetedActions } from "../budgets.ts"
 import { checkProperties } from "../check-model.ts"
 import { checkOptions } from "../check-options.ts"
-import { excuseOutside, stopOutside } from "../constraint.ts"
+import { exemptOutside, stopOutside } from "../constraint.ts"
 import { heal } from "../healing.ts"
 import { type Model, sortByName } from "../model.ts"
 import { listCountedSituations, type Property } from "../property.ts"
@@ -76,7 +76,7 @@ export function newRunSetup<S extends object>(
   checkOptions(options)
   checkProperties(givenProperties)
   // If the model has a `constraint`, a run stops in a state outside it, and that is no deadlock or stall.
-  const properties = excuseOutside(given, givenProperties)
+  const properties = exemptOutside(given, givenProperties)
   const model = stopOutside(given)
   const resolved = { ...defaults, ...options }
   const checker = newPropertyChecker(properties)

@@ -98,8 +98,8 @@ export class RunJudge {
     const ofLosses = new Set(lost.flatMap(({ was }) => aboutLosses[was]))
     const exemptFromLoss = [...ofLosses].filter((name) => held.some((one) => one.name === name))
     const exemptions = [...this.#used]
-    const excused = new Set([...ofLosses, ...exemptions.map(({ property }) => property)])
-    const exempt = held.filter((one) => excused.has(one.name) || isExemptIn(one, end.state)).map(({ name }) => name)
+    const exemptNames = new Set([...ofLosses, ...exemptions.map(({ property }) => property)])
+    const exempt = held.filter((one) => exemptNames.has(one.name) || isExemptIn(one, end.state)).map(({ name }) => name)
     const checked = judged.map(({ name }) => name).filter((name) => !exempt.includes(name))
     return { violations, checked, exempt, exemptFromLoss, exemptions, notices: this.#notices, healingSteps }
   }

@@ -168,8 +168,8 @@ export function decideEnd(run: KafkaRunState, now: number): RunEndReason | undef
   const waitedUntil = findLastWait(run, ({ seconds }) => seconds <= timeoutSecondsMax)
   const since = Math.max(progressAt(run), waitedUntil)
   if (events.exit.filter(({ isRequested, at }) => !isRequested && at > since).length >= crashesMax) return "crash-loop"
-  const excusedUntil = Math.max(waitedUntil, findLastRetry(run))
-  const isRecovering = excusedUntil > 0 && now - excusedUntil <= lateOutputWait(spec.timeout)
+  const exemptUntil = Math.max(waitedUntil, findLastRetry(run))
+  const isRecovering = exemptUntil > 0 && now - exemptUntil <= lateOutputWait(spec.timeout)
   return isRecovering ? undefined : decideEndByTime(run, quietSeconds)
 }
 

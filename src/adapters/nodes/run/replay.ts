@@ -1,7 +1,7 @@
 // Replays a saved run. If it fails as it is saved, that failure is the result. If it passes, it may have missed its point,
 // so it is made again with one of three additions, which `notes` describes.
 //
-// A fix changes who leads and what is sent, so some events of a saved failure may no longer be possible. They are excused.
+// A fix changes who leads and what is sent, so some events of a saved failure may no longer be possible. They are exempt.
 
 import type { AdapterConnection } from "../../protocol/connection.ts"
 import type { NodeEvent, NodeRun } from "../../protocol/node-types.ts"
@@ -24,8 +24,8 @@ export const newNodeReplay =
     const finished = await completeRun(connection, saved, limits, wasViolated)
     return {
       ...finished,
-      // A skipped recovery is not excused, because `completeRun` makes it with all nodes instead.
-      excusedEvents: listExcused(finished, wasViolated).flatMap(({ id, op }) => (op === "recover" ? [] : id)),
+      // A skipped recovery is not exempt, because `completeRun` makes it with all nodes instead.
+      exemptEvents: listExempt(finished, wasViolated).flatMap(({ id, op }) => (op === "recover" ? [] : id)),
     }
   }
 
@@ -43,10 +43,10 @@ export async function replayWrittenRun(
 
 /**
  * The skipped events that do not keep the replay from passing. An event that the adapter does not support is never
- * excused. If a check saved the file, all others are. In a hand-written file, they are excused only from the first event
+ * exempt. If a check saved the file, all others are. In a hand-written file, they are exempt only from the first event
  * whose node had the wrong role, because an earlier skip may be a mistake in the file.
  */
-function listExcused({ skipped }: FinishedNodeRun, wasViolated: boolean): readonly NodeEvent[] {
+function listExempt({ skipped }: FinishedNodeRun, wasViolated: boolean): readonly NodeEvent[] {
   const first = wasViolated ? 0 : skipped.findIndex(({ reason }) => reason === "role")
   return first < 0 ? [] : skipped.slice(first).flatMap(({ event, reason }) => (reason === "adapter" ? [] : event))
 }
@@ -70,7 +70,7 @@ async function completeRun(
     events = events.map((event) => (event.op === "addVoter" ? { catchUp: true, ...event } : event))
     finished = await repeat(notes.catchUp)
   }
-  const recoveries = listExcused(finished, wasViolated).filter(({ op }) => op === "recover")
+  const recoveries = listExempt(finished, wasViolated).filter(({ op }) => op === "recover")
   if (finished.failure === undefined && recoveries.length > 0) {
     events = events.map((event) =>
       recoveries.includes(event) ? { ...event, ...recoverAll(event.id), cut: undefined } : event,

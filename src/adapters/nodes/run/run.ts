@@ -148,7 +148,7 @@ const backlogNote =
 
 function explainSkip(simulation: Simulation, event: NodeEvent): SkippedEvent["reason"] {
   // An existing node is kept from crashing only while the library reports nodes as `recovering`. Such a skip is no sign that
-  // a bug was fixed, so it gets the reason that a replay never excuses.
+  // a bug was fixed, so it gets the reason that a replay never exempts.
   const isCrash = (event.op === "crash" || event.op === "powerLoss") && event.node <= simulation.nodes.length
   if (isCrash || !isEventOffered(simulation, event)) return "adapter"
   const role = simulation.nodes[event.node - 1]?.status.role

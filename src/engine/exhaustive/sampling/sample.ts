@@ -5,7 +5,7 @@
 // 3. The sample is seeded, and its size follows from the counts of the check. So a report does not depend on time or threads.
 
 import { withoutUnbudgetedActions } from "../../budgets.ts"
-import { excuseOutside, listConstraintTests, stopOutside } from "../../constraint.ts"
+import { exemptOutside, listConstraintTests, stopOutside } from "../../constraint.ts"
 import { countRoots, isRoot } from "../../initial-states.ts"
 import { newRowModel, type RowModel } from "../../memo/row-model.ts"
 import type { Model } from "../../model.ts"
@@ -90,7 +90,7 @@ export function compareSampleOfRuns<S extends object>(
 ): void {
   if (violation !== undefined) checkChoicesOf(model, violation)
   else if (steps > 0) {
-    const judged = excuseOutside(model, properties)
+    const judged = exemptOutside(model, properties)
     const rowModel = newRowModel(withoutUnbudgetedActions(stopOutside(model)), judged)
     // The sample goes one state deeper than the runs, because they may have ended early at a step that the rows wrongly lack.
     compareSample(rowModel, judged, undefined, { steps: sampleStepsFor(steps), depth: depth + 1 })

@@ -43,7 +43,7 @@ try {
     ["---", "--:", "--:", "--:"],
     ...rows,
   ])
-  console.log([...table, "", machine].join("\n"))
+  console.log([...table, "", `Measured on ${machine}.`].join("\n"))
 } finally {
   rmSync(directory, { recursive: true, force: true })
 }

@@ -11,7 +11,7 @@ import { parseArgs } from "node:util"
 import { buildAdapter, exampleFolder, javaCommand } from "../../examples/kafka-raft/build.ts"
 import { formatNumber } from "../../src/support/text.ts"
 import { buildOurs } from "./build.ts"
-import { machine, report } from "./report.ts"
+import { report } from "./report.ts"
 import { markdown, median } from "./table.ts"
 
 interface AdapterRequest {
@@ -54,7 +54,7 @@ try {
     toRow("Quorate and the adapter", recorded, checkSeconds),
     toRow("The adapter alone", requests, median(rounds.map(({ ours }) => ours))),
   ]
-  report("kafka-raft", [...markdown(rows), "", machine].join("\n"), values.write)
+  report("kafka-raft", markdown(rows).join("\n"), values.write)
   if (otherAdapter.length > 0) {
     const ratios = rounds.map(({ ours, other }) => other / ours)
     console.log(markdown([toRow("The other adapter", requests, median(rounds.map(({ other }) => other)))]).join())

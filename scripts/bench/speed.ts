@@ -10,7 +10,7 @@ import { type CheckerMeasurement, type PreparedSearch, prepareOthers, prepareSim
 import { type OurCase, type OurRun, ours, runOurs } from "./ours.ts"
 import { plansTable } from "./plans.ts"
 import { proofsTable } from "./proofs.ts"
-import { machine, report } from "./report.ts"
+import { report } from "./report.ts"
 import { ensembleTable } from "./serve/ensemble.ts"
 import { serveTable } from "./serve/table.ts"
 import { adapterTable, startTable } from "./start.ts"
@@ -61,26 +61,20 @@ try {
   const missing = prepared.flatMap((search) =>
     "missing" in search ? [`- ${search.tool} was not measured: ${search.missing}`] : [],
   )
-  const text = [...table(rows), "", machine, "", ...missing].join("\n").trimEnd()
+  const text = [...table(rows), "", ...missing].join("\n").trimEnd()
   if (rows.length > 0)
-    report("measured", text, values.write, (old) =>
-      values.only === undefined ? text : withRowsOf(old, table(rows), machine),
-    )
-  if (isWanted("start-up")) report("start-up", [...startTable(dist, rounds), "", machine].join("\n"), values.write)
-  if (isWanted("adapter")) report("adapter", [...adapterTable(dist, rounds), "", machine].join("\n"), values.write)
-  if (isWanted("drafts")) report("drafts", [runScript(dist, "drafts"), machine].join("\n"), values.write)
-  if (isWanted("events")) report("events", [runScript(dist, "events"), machine].join("\n"), values.write)
-  if (isWanted("plans")) report("plans", [...plansTable(dist, directory, rounds), "", machine].join("\n"), values.write)
-  if (values.only?.includes("proofs")) report("proofs", [...proofsTable(dist), "", machine].join("\n"), values.write)
-  if (isWanted("survive"))
-    report("survive", [...surviveTable(dist, directory, rounds), "", machine].join("\n"), values.write)
-  if (isWanted("incidents"))
-    report("incidents", [...incidentTable(dist, directory, rounds), "", machine].join("\n"), values.write)
-  if (isWanted("serve")) report("serve", [...(await serveTable(dist, rounds)), "", machine].join("\n"), values.write)
-  if (isWanted("ensemble"))
-    report("ensemble", [...(await ensembleTable(dist, rounds)), "", machine].join("\n"), values.write)
-  if (isWanted("judging"))
-    report("judging", [...judgeTable(dist, directory, rounds), "", machine].join("\n"), values.write)
+    report("measured", text, values.write, (old) => (values.only === undefined ? text : withRowsOf(old, table(rows))))
+  if (isWanted("start-up")) report("start-up", startTable(dist, rounds).join("\n"), values.write)
+  if (isWanted("adapter")) report("adapter", adapterTable(dist, rounds).join("\n"), values.write)
+  if (isWanted("drafts")) report("drafts", runScript(dist, "drafts").trimEnd(), values.write)
+  if (isWanted("events")) report("events", runScript(dist, "events").trimEnd(), values.write)
+  if (isWanted("plans")) report("plans", plansTable(dist, directory, rounds).join("\n"), values.write)
+  if (values.only?.includes("proofs")) report("proofs", proofsTable(dist).join("\n"), values.write)
+  if (isWanted("survive")) report("survive", surviveTable(dist, directory, rounds).join("\n"), values.write)
+  if (isWanted("incidents")) report("incidents", incidentTable(dist, directory, rounds).join("\n"), values.write)
+  if (isWanted("serve")) report("serve", (await serveTable(dist, rounds)).join("\n"), values.write)
+  if (isWanted("ensemble")) report("ensemble", (await ensembleTable(dist, rounds)).join("\n"), values.write)
+  if (isWanted("judging")) report("judging", judgeTable(dist, directory, rounds).join("\n"), values.write)
 } finally {
   rmSync(directory, { recursive: true, force: true })
 }

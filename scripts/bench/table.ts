@@ -47,17 +47,12 @@ function line(row: BenchmarkRow): readonly string[] {
 
 const workloadOf = (line: string): string | undefined => /^\| (.*?) \|/.exec(line)?.[1]
 
-/**
- * Replaces the old rows of the workloads in a new table. Times of different machines cannot be compared, so each machine has a
- * table of its own, which ends with the line that names it.
- */
-export function withRowsOf(old: string, [head = "", rule = "", ...rows]: readonly string[], machine: string): string {
+/** Replaces the rows of an old table that have a workload of the new one. */
+export function withRowsOf(old: string, [head = "", rule = "", ...rows]: readonly string[]): string {
   const measured = new Set(rows.map(workloadOf))
-  const tables = new Map([[machine, rows]])
-  for (const [, body = "", oldMachine = ""] of old.matchAll(/((?:^\|.*\n)+)\n(Measured on .*)/gm)) {
-    const oldRows = body.trimEnd().split("\n").slice(2)
-    const kept = oldRows.filter((row) => !measured.has(workloadOf(row)))
-    if (kept.length > 0) tables.set(oldMachine, [...kept, ...(tables.get(oldMachine) ?? [])])
-  }
-  return [...tables].map(([name, body]) => [head, rule, ...body, "", name].join("\n")).join("\n\n")
+  const oldRows = old
+    .split("\n")
+    .filter((row) => row.startsWith("|"))
+    .slice(2)
+  return [head, rule, ...oldRows.filter((row) => !measured.has(workloadOf(row))), ...rows].join("\n")
 }

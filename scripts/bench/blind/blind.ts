@@ -7,7 +7,7 @@ import { QuorateError } from "../../../src/support/errors.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
 import { formatList } from "../../../src/support/text.ts"
 import { isForTuning, shuffled } from "../halves.ts"
-import { machine, report } from "../report.ts"
+import { report } from "../report.ts"
 import { compareDirected } from "./directed.ts"
 import {
   type BlindSearchResult,
@@ -70,7 +70,7 @@ if (!sampleFiles.has(values.sample))
 const searchers = (["check", "suite"] as const).filter((by) => (values.only ?? (isGeneral ? by : "check")) === by)
 if (searchers.length === 0) throw new QuorateError("USAGE", `--only: expected check or suite, found ${values.only}`)
 const sample = selectSample()
-const footer = `${seeds.length === 1 ? "Seed" : "Seeds"} ${formatList(seeds)}. ${machine}`
+const footer = `${seeds.length === 1 ? "Seed" : "Seeds"} ${formatList(seeds)}.`
 report(mode, [...(await measure()), "", footer].join("\n"), values.write === true && isGeneral)
 
 function findBug(id: string): Bug {

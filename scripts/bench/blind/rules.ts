@@ -1,7 +1,7 @@
 // Measures how soon a default check finds unsafe rules that seldom make a difference: `npm run bench -- rules`. BENCHMARKS.md has the method.
 import { parseArgs } from "node:util"
 import { rareUnsafeRules } from "../../../test/helpers/search/rare-rules.ts"
-import { machine, report } from "../report.ts"
+import { report } from "../report.ts"
 import { markdown } from "../table.ts"
 import type { BlindSearchResult } from "./examine.ts"
 import { examineAll } from "./examine-all.ts"
@@ -45,4 +45,4 @@ const table = markdown([
   ["---", "--:", "--:", "--:"],
   ...rows,
 ])
-report("rules", [...table, "", `Seeds from ${values.seed} on. ${machine}`].join("\n"), values.write)
+report("rules", [...table, "", `Seeds from ${values.seed} on.`].join("\n"), values.write)

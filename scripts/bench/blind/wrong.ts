@@ -2,7 +2,7 @@ import { parseArgs } from "node:util"
 import { systems } from "../../../properties/systems.ts"
 import { ruleChoices } from "../../../src/formats/spec/choices.ts"
 import { isForTuning } from "../halves.ts"
-import { machine, report } from "../report.ts"
+import { report } from "../report.ts"
 import { generalScenarios } from "./examine.ts"
 import { examineAll } from "./examine-all.ts"
 
@@ -32,4 +32,4 @@ const results = await examineAll(sample, ({ id, scenario }) => [id, values.seed,
 const missed = sample.filter((one) => results.get(one)?.seconds == null).map(({ id }) => `\`${id}\``)
 const found = sample.length - missed.length
 const share = `Found: ${found} of ${sample.length} (${Math.round((100 * found) / sample.length)} %).`
-report("wrong", `${share} Not found: ${missed.join(", ") || "none"}.\n\nSeed ${values.seed}. ${machine}`)
+report("wrong", `${share} Not found: ${missed.join(", ") || "none"}.\n\nSeed ${values.seed}.`)

@@ -71,4 +71,4 @@ const rows = [...visible, "throws" as const, "nothing" as const].map((change) =>
   visible.includes(change) ? String(withChange(change).filter(({ caught }) => caught !== undefined).length) : "",
 ])
 console.log(markdown([["In the model, the mutant", "Mutants", "Caught"], ["---", "--:", "--:"], ...rows]).join("\n"))
-console.log(`\nSeed ${values.seed}. ${machine}`)
+console.log(`\nSeed ${values.seed}. Measured on ${machine}.`)

@@ -4,7 +4,7 @@ import { join } from "node:path"
 import { parseArgs } from "node:util"
 import { isForTuning, shuffled } from "../halves.ts"
 import { onAllCores } from "../on-all-cores.ts"
-import { machine, report } from "../report.ts"
+import { report } from "../report.ts"
 import type { Mutant } from "./mutate.ts"
 import { newPool } from "./pool.ts"
 import { allMutants, scenariosOf } from "./sample.ts"
@@ -52,7 +52,7 @@ try {
   if (values.write) writeFileSync(new URL("survivors.tsv", import.meta.url), survivorList(judged))
   report(
     "mutants",
-    `${scoreTable(judged)}\n\nSeed ${values.seed}, of ${all.length.toLocaleString("en")} mutants. ${machine}`,
+    `${scoreTable(judged)}\n\nSeed ${values.seed}, of ${all.length.toLocaleString("en")} mutants.`,
     values.write,
   )
 } finally {

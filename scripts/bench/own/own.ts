@@ -5,7 +5,7 @@ import { join } from "node:path"
 import { parseArgs } from "node:util"
 import { formatNumber } from "../../../src/support/text.ts"
 import { buildOurs } from "../build.ts"
-import { machine, report } from "../report.ts"
+import { report } from "../report.ts"
 import { markdown, median } from "../table.ts"
 import { type Measurement, measure, type Search, searches } from "./searches.ts"
 
@@ -52,14 +52,14 @@ const head = [
   "Relative time",
 ]
 const table = markdown([head, ["---", "---", "--:", "--:", "--:", "--:", "--:", "---"], ...rows.map(cellsOf)])
-report("own", [...table, "", machine].join("\n"), values.write, withOldRows)
+report("own", table.join("\n"), values.write, withOldRows)
 
 /** Keeps the rows of the searches that have not run. */
 function withOldRows(old: string): string {
   const lines = [...table, ...old.split("\n")]
   const rowOf = ({ workload, checker }: Search) =>
     lines.find((line) => line.startsWith(`| ${workload.name} | ${checker} |`))
-  return [...table.slice(0, 2), ...searches.flatMap((search) => rowOf(search) ?? []), "", machine].join("\n")
+  return [...table.slice(0, 2), ...searches.flatMap((search) => rowOf(search) ?? [])].join("\n")
 }
 
 function refuse(message: string): never {

@@ -10,7 +10,7 @@ import { packageRoot } from "../../../src/support/package-root.ts"
 import { formatNumber } from "../../../src/support/text.ts"
 import { buildOurs } from "../build.ts"
 import { build } from "../others/checker.ts"
-import { machine, report } from "../report.ts"
+import { report } from "../report.ts"
 import { markdown, median } from "../table.ts"
 import { growth, type ScalingCase } from "./case.ts"
 import { cases } from "./cases.ts"
@@ -45,7 +45,7 @@ try {
 
 function formatTable(rows: readonly string[]): string {
   const head = ["Function or command", "Usual input", "CPU seconds", `With ${growth} times the input`, "Ratio"]
-  return [...markdown([head, ["---", "---", "--:", "--:", "--:"]]), ...rows, "", machine].join("\n")
+  return [...markdown([head, ["---", "---", "--:", "--:", "--:"]]), ...rows].join("\n")
 }
 
 function measureRow({ name, input }: ScalingCase, dist: string): string {

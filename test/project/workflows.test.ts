@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process"
-import { mkdtempSync, readFileSync, writeFileSync } from "node:fs"
+import { existsSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { delimiter, join } from "node:path"
 import { expect, test } from "vitest"
@@ -41,7 +41,9 @@ posixTest("the hosted jobs run the commands of the whole gate, and only divide i
   expect(hosted).toEqual(whole.flatMap((call) => (call === allSuites ? divided : call)))
 })
 
-test("the scheduled job runs a release suite that exists", () => {
+test("the weekly jobs run a release suite and a file that exist", () => {
   const commands = suites.filter(({ tier }) => tier === "release").map(({ name }) => `npm run test:release -- ${name}`)
-  expect(commands).toContain(readWorkflow("steps.yml").jobs.steps.steps.at(-1).run)
+  const { jobs } = readWorkflow("weekly.yml")
+  expect(commands).toContain(jobs.steps.steps.at(-1).run)
+  expect(existsSync(join(packageRoot, jobs.suites.steps.at(-1).run.split(" ").at(-1)))).toBe(true)
 })

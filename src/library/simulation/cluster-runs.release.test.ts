@@ -31,7 +31,8 @@ test.each(["kraft", "cluster", "zookeeper"] as const)("the correct rules of %s p
   ).toBe(5_000)
 })
 
-/** A cluster with Zab takes over ten minutes on a free core, and these tests run at the lowest priority. */
+/** For each of nine clusters. The weekly job sets `QUORATE_RUNS=5000`, which takes over an hour of CPU time in all. */
+const fullRuns = Number(process.env.QUORATE_RUNS ?? 500)
 const longSearchMs = 3_600_000
 
 test.each([
@@ -40,9 +41,9 @@ test.each([
     ["cluster", { zookeeper: { grain } }] as const,
     ["zookeeper", { zookeeper: { grain } }] as const,
   ]),
-])("the correct rules of %s pass 5,000 runs of the full search with %j", { timeout: longSearchMs }, (model, config) => {
+])("the correct rules of %s pass the full search with %j", { timeout: longSearchMs }, (model, config) => {
   const runs = clusterRuns(clusterSetups({ model, config, ...accepting(model) } as never))
-  expect(assertRuns(runs, { seed: 21, numRuns: 5_000 }).runs).toBe(5_000)
+  expect(assertRuns(runs, { seed: 21, numRuns: fullRuns }).runs).toBe(fullRuns)
 })
 
 test("no unsafe rule passes a suite of small clusters, and 1,000 runs find three of the four", () => {

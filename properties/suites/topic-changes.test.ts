@@ -10,10 +10,12 @@ const kafka = { topics, "auto.create.topics.enable": false }
 const lastCreation = ({ results }: Simulation<"kraft" | "cluster">) =>
   results.findLastIndex(({ event }) => event === "create-topic orders")
 
-/** At no time does a topic that was created again have a record from before. */
+/** At no time does a topic that was created again have a record from before, unless its write had no response and is retried. */
 function check({ history }: Simulation<"kraft" | "cluster">) {
   for (const cluster of history) {
-    const older = cluster.results.slice(0, Math.max(0, lastCreation(cluster))).flatMap(({ records }) => records)
+    const earlier = cluster.results.slice(0, Math.max(0, lastCreation(cluster)))
+    const answered = earlier.filter(({ outcome, error }) => outcome !== "pending" && error !== "REQUEST_TIMED_OUT")
+    const older = answered.flatMap(({ records }) => records)
     const stored = partitionsOf(cluster.state).flatMap((partition) => committedRecords(cluster.state, partition))
     if (cluster.result.event !== "delete-topic orders")
       expect(

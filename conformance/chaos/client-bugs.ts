@@ -127,12 +127,16 @@ export const clientBugs: Readonly<Record<string, ClientBug>> = {
   ),
 }
 
+/** These old releases have compiled parts, and no wheels for the newest Python. */
+const needsOldPython = /^confluent-kafka 2\.([238]|10)\.|^aiokafka 0\.1[23]\./
+
 export function installClientProgram(
   { library: name, program }: Pick<ClientBug, "library" | "program">,
   version: string,
 ): readonly string[] {
   const [file = "", ...args] = program.split(" ")
-  return [...installProgram({ name, version }, join(packageRoot, "conformance/chaos/clients", file)), ...args]
+  const library = { name, version, ...(needsOldPython.test(`${name} ${version}`) && { python: "python3.11" }) }
+  return [...installProgram(library, join(packageRoot, "conformance/chaos/clients", file)), ...args]
 }
 
 export const showsBug = ({ sign }: ClientBug, { failure }: Pick<FaultRun, "failure">): boolean =>

@@ -11,6 +11,8 @@ export interface ClientLibrary {
   readonly group?: string
   /** Set if PyPI has no wheel of it, so that pip must build it. */
   readonly isSourceOnly?: boolean
+  /** The interpreter for a release that has no wheel for the newest Python. Default: `python3`. */
+  readonly python?: string
 }
 
 /** What a release imports, and does not declare. */
@@ -63,7 +65,7 @@ export function installProgram(library: ClientLibrary, source: string): readonly
       return [process.execPath, copy]
     case ".py":
       once(() => {
-        run("python3", "-m", "venv", home)
+        run(library.python ?? "python3", "-m", "venv", home)
         const exemption = library.isSourceOnly ? [`--no-binary=${name}`, "--use-pep517"] : []
         run(join(home, "bin/pip"), "install", "--only-binary=:all:", ...exemption, `${name}==${version}`)
       })

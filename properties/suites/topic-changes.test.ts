@@ -4,18 +4,16 @@ import { basic, expectCaught, parameters } from "./runs.ts"
 
 const weights = { "delete-topic": 8, "add-partition": 2, reassign: 2 }
 const topics = { orders: { replicationFactor: 2, minInsyncReplicas: 1, expandsTo: 2 } }
-// Otherwise a write would create the deleted topic.
-const kafka = { topics, "auto.create.topics.enable": false }
+// Otherwise a write would create the deleted topic, and a producer would rightly resend an old record to the new one.
+const kafka = { topics, "auto.create.topics.enable": false, retries: 0 }
 
 const lastCreation = ({ results }: Simulation<"kraft" | "cluster">) =>
   results.findLastIndex(({ event }) => event === "create-topic orders")
 
-/** At no time does a topic that was created again have a record from before, unless its write had no response and is retried. */
+/** At no time does a topic that was created again have a record from before. */
 function check({ history }: Simulation<"kraft" | "cluster">) {
   for (const cluster of history) {
-    const earlier = cluster.results.slice(0, Math.max(0, lastCreation(cluster)))
-    const answered = earlier.filter(({ outcome, error }) => outcome !== "pending" && error !== "REQUEST_TIMED_OUT")
-    const older = answered.flatMap(({ records }) => records)
+    const older = cluster.results.slice(0, Math.max(0, lastCreation(cluster))).flatMap(({ records }) => records)
     const stored = partitionsOf(cluster.state).flatMap((partition) => committedRecords(cluster.state, partition))
     if (cluster.result.event !== "delete-topic orders")
       expect(

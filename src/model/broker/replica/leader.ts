@@ -10,8 +10,9 @@ import { forgetsPositions, recordsEpochOnFirstAppend } from "./leader.variants.t
 import { logEnd } from "./log.ts"
 
 /**
- * Makes a replica the leader of a new epoch. It records where the epoch starts and takes the stored ISR. The positions
- * and broker epochs of its followers are unknown, unless it still has them from an earlier epoch that it led (Partition.makeLeader).
+ * Makes a replica the leader of a new epoch. It records where the epoch starts and takes the stored ISR. The positions,
+ * broker epochs and log start offsets of its followers are unknown, unless it still has them from an earlier epoch that
+ * it led (Partition.makeLeader). `epochBefore` is the leader epoch that the replica knew until now.
  */
 export function becomeLeader(
   kafka: Kafka,
@@ -32,9 +33,12 @@ export function becomeLeader(
     pending: null,
     startOffset: logEnd(replica),
     ...keepFollowers(remembered, broker, next.replicas),
+    // Produce requests that wait for their acknowledgement stay in the purgatory.
     waiting: before?.waiting ?? [],
   }
   replica.fetcher = null
+  // The properties of transactions need to know which records and markers a fault has kept from this leader.
+  // The cluster of `quorate serve` checks no property.
   if (kafka.transactions !== null && !kafka.isServed) recordMissedEntries(draft, next.partition, replica)
   advanceHighWatermark(kafka, draft, broker, next.partition)
 }

@@ -11,7 +11,7 @@ import { brokerProcess, clientProcess } from "../../names.ts"
 import type { BrokerId, DataPlane, KafkaClientState, OutstandingRequest, PartitionName } from "../../state.ts"
 import { type BrokerAndClient, brokersAndClients, clientsAndPartitions } from "../participants.ts"
 
-/** Identifies the request that times out. It has a partition only if a producer can have several requests in flight. */
+/** Identifies the request that times out. It has a partition only if a producer can have one request in flight for each partition. */
 interface TimedOut {
   readonly client: number
   readonly partition?: PartitionName

@@ -20,6 +20,7 @@ export const groupOutputs = ({
 
 const inputOf = ({ request }: ObservedBatch): number => request.input?.offset as number
 
+/** Whether a committed batch is known to be in the log: it was acknowledged, or a record that was read is certain to be its own. */
 const isVisible = (batch: ObservedBatch): boolean =>
   isCommitted(batch.transaction) &&
   (batch.durability !== undefined || batch.entries.some((one) => one?.batch === batch))

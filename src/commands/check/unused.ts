@@ -11,6 +11,7 @@ import { newClusterBuilders, scenarioSpec } from "../../search/clusters/build.ts
 import { createPlan } from "../../search/plan.ts"
 import type { UnusedCheckInput } from "../../search/report.ts"
 import { sumSpentBudgets } from "../../search/tally.ts"
+import { cached } from "../../support/collections.ts"
 import type { EngineResult } from "./outcome.ts"
 
 /**
@@ -41,7 +42,7 @@ export function findUnusedInput(outcome: EngineResult, shouldStop: () => boolean
   // results, because two searches that were cut short can look equal.
   const idle = unseen
     ? rules.filter((rule) => unseen.includes(formatChoice(rule)))
-    : rules.filter((rule) => measuresNoEffect(outcome, rule, shouldStop)).filter(() => !shouldStop())
+    : listWithoutEffect(outcome, rules, shouldStop).filter(() => !shouldStop())
   const spent = searched?.tally.spent ?? sumSpentBudgets(model, report.coverage.actions)
   const own = isCustom(system) ? model.actions.map(({ name }) => name) : addedActions(system)
   const actions = own.filter((name) => !report.coverage.actions[name])
@@ -56,26 +57,42 @@ export function findUnusedInput(outcome: EngineResult, shouldStop: () => boolean
 const countComparedRuns = ({ report }: EngineResult): number =>
   Math.max(1, Math.min(limits.runs, report.engine === "random" ? report.runs : report.states.distinct))
 
-/**
- * Whether each measurement gives the same result with a rule choice as with its usual value. The contents of states are
- * not compared, since a rule may add a field to a message that then decides nothing.
- */
-function measuresNoEffect(outcome: EngineResult, rule: ChangedRule, shouldStop: () => boolean): boolean {
-  const { scenario, report } = outcome
-  const { build } = newClusterBuilders(createPlan(scenario))
-  const [changed, original] = [build(scenarioSpec()), build(undoChoice(scenarioSpec(), rule))]
-  if (changed === undefined || original === undefined) return false
-  const isSame = (measure: (model: Model<object>) => unknown): boolean =>
-    sameData(measure(changed.model), measure(original.model))
+type Measure = (model: Model<object>) => unknown
+
+/** The contents of states are not measured, since a rule may add a field to a message that then decides nothing. */
+function listMeasures(outcome: EngineResult, shouldStop: () => boolean): readonly Measure[] {
+  const { report } = outcome
   const seed = report.engine === "random" ? report.seed : 1
-  const hasSameRuns = (["events", "races", "swarm"] as const).every((strategy, index, all) =>
-    isSame((model) => {
-      // Adding the index spreads the remainder over the three strategies.
-      const runs = Math.floor((countComparedRuns(outcome) + index) / all.length)
+  const ofRuns = (["events", "races", "swarm"] as const).map((strategy, index, all): Measure => {
+    // Adding the index spreads the remainder over the three strategies.
+    const runs = Math.floor((countComparedRuns(outcome) + index) / all.length)
+    return (model) => {
       const { tally } = sampleRuns(model, [], { strategy, seed, runs, shouldStop })
       return [tally.taken, tally.states?.length]
-    }),
-  )
+    }
+  })
   const repeatsSearch = hasVisitedAll(outcome) && report.states.distinct <= limits.states
-  return hasSameRuns && isSame((model) => repeatsSearch && exhaustive(model, [], { shouldStop }).states)
+  return repeatsSearch ? [...ofRuns, (model) => exhaustive(model, [], { shouldStop }).states] : ofRuns
+}
+
+/** The rule choices with which each measure gives the same result as with their usual values. */
+function listWithoutEffect(
+  outcome: EngineResult,
+  rules: readonly ChangedRule[],
+  shouldStop: () => boolean,
+): readonly ChangedRule[] {
+  const measures = listMeasures(outcome, shouldStop)
+  // The model with all choices is the same for each rule, so it is measured only once.
+  const withChoices = new Map<Measure, unknown>()
+  return rules.filter((rule) => {
+    const { build } = newClusterBuilders(createPlan(outcome.scenario))
+    const [changed, original] = [build(scenarioSpec()), build(undoChoice(scenarioSpec(), rule))]
+    if (changed === undefined || original === undefined) return false
+    return measures.every((measure) =>
+      sameData(
+        cached(withChoices, measure, () => measure(changed.model)),
+        measure(original.model),
+      ),
+    )
+  })
 }

@@ -2,10 +2,6 @@ import { spawn } from "node:child_process"
 import { once } from "node:events"
 import { join } from "node:path"
 import { text } from "node:stream/consumers"
-import { systems } from "../../properties/systems.ts"
-import { scenarioFile } from "../../src/formats/spec/find-scenario.ts"
-import { collectFixes } from "../../src/formats/spec/known-bugs.ts"
-import { readScenario } from "../../src/formats/spec/scenario.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { onePartition } from "./one-partition.ts"
 
@@ -41,11 +37,8 @@ const published = (bounds: string): readonly string[] => {
   return ["check", "spec/scenarios/published/kip-320.yaml", ...set({ replicas, logSize, maxRecords, maxLeaderEpoch })]
 }
 
-/** Runs of one cluster without its known bugs, so that the check makes them all in one go. */
-function usual(name: string): readonly string[] {
-  const { knownBugs } = readScenario(scenarioFile(name).path, systems)
-  return [name, "--strategy", "swarm", ...collectFixes(knownBugs).flatMap(({ text }) => ["--set", text])]
-}
+/** Plain random runs of one cluster. */
+const usual = (name: string): readonly string[] => [name, "--strategy", "swarm"]
 
 const oneThread = ["--workers", "1"]
 

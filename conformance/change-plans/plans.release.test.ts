@@ -132,8 +132,10 @@ async function carryOut(
     settings: {
       ...shortTimeouts,
       "broker.session.timeout.ms": 4000,
-      // The controller retries a failed election at this interval, by default five minutes.
-      "unclean.leader.election.interval.ms": 2000,
+      // A broker with a new disk may be unfenced before it has reported its replicas. It is then elected only by this
+      // periodic check, which by default takes up to five minutes.
+      "auto.leader.rebalance.enable": true,
+      "leader.imbalance.check.interval.seconds": 2,
       "min.insync.replicas": minIsr,
     },
   })

@@ -147,6 +147,9 @@
       - withShutdownOrder, unless order === undefined
       - areReady
       - areInSync
+    broker/actions/free-targets.ts:
+      - listFreeTargets, if brokers.length > arrangedBrokersMax
+      - isFreeTarget
     broker/broker-ids.ts:
       - listBrokerIds, if brokerIds.length > brokers
       - findBrokerIdsError, unless brokerIds === undefined
@@ -174,9 +177,6 @@
     broker/start-states.ts:
       - runUntilSettled
       - computeStartState, unless start === "cold"
-    kraft/actions/reassignment.ts:
-      - listFreeTargets, if brokers.length > arrangedBrokersMax
-      - isFreeTarget
     kraft/actions/retry-election.ts:
       - retryElection.decide
     kraft/active-controller.ts:
@@ -211,6 +211,8 @@
       - removeWithoutFault, if kafka.replacedRules.leaveIsr
     broker/replica/acknowledgements.ts:
       - completeWaitingProduces, if replacedRules.acknowledge
+      - completeWaitingProduces, if replacedRules.acknowledge (2)
+      - completeWaitingProduces, if known
     broker/replica/high-watermark.ts:
       - advanceHighWatermark, if replacedRules.highWatermark
     broker/replica/isr-change.ts:
@@ -252,7 +254,7 @@
       - withNewTopic, if metadata.topics[topic] !== undefined
       - withNewTopic, if startIndex >= activeBrokers(kafka, metadata).length
       - withNewTopic, unless assignment
-      - "withNewTopic, unless withTopic(rules, metadata, { topic, topicId: counters.topicIds + 1, assignment, ...settings })"
+      - "withNewTopic, unless withTopic(rules, metadata, { topic, topicId: counters.topicIds + 1, assignment, ...settings, ...pickPartitionIds(config), })"
     kraft/controller/directories.ts:
       - electsNonReplica, if Object.entries(after.partitions).some( ([partition, { leader }]) => leader !== null && before.partitions[partition]?.replicas.includes(leader) === false, )
       - electsNonReplica, if before.partitions[partition]?.replicas.includes(leader) === false
@@ -292,9 +294,11 @@
     broker/decisions/rack-assignment.ts:
       - assignOverRacks
       - stripeOverRacks
+      - createRotation
     broker/initial.ts:
       - assignmentFunction, unless racks === undefined
       - initialTopics, unless racks === undefined
+      - stripingOf
     broker/stated-replicas.ts:
       - findReplicaConflicts, unless size === 0
       - findUnknownReplicas
@@ -312,10 +316,39 @@
       - withActiveController, unless sites === undefined
 
 - kind: not compared
+  because: It needs a combined node or a stated number of log directories, and the clusters of the comparison have neither
+  files:
+    - kraft/nodes.ts
+  branches:
+    broker/actions/brokers/disk-failure.ts:
+      - hasLastDirectory, unless behaviour.logDirectories === undefined
+    kraft/actions/disk-failure.ts:
+      - diskFailureActions, if hasLastDirectory(kafka, draft, broker)
+    kraft/kraft.ts:
+      - listCombinedNodes, if typeof combined === "object"
+      - listCombinedNodes, if combined
+
+- kind: not compared
+  because: It needs a cluster that is too large for the model, or that was reduced to some of its partitions
+  branches:
+    broker/model-size.ts:
+      - checkModelSize, unless initialBrokers.length <= modelSize.brokers + 7
+      - checkModelSize, unless userPartitions.length <= 2 * modelSize.partitions
+    broker/partition-ids.ts:
+      - partitionIdAt, unless partitionIds === undefined
+      - positionOf
+      - pickPartitionIds, unless partitionIds === undefined
+    broker/stated-replicas.ts:
+      - findReplicaConflicts, if partitionIds?.some((id, at) => id <= (partitionIds[at - 1] ?? -1) || partitionIds.length !== count)
+      - findReplicaConflicts, if id <= (partitionIds[at - 1] ?? -1)
+      - findReplicaConflicts, unless id <= (partitionIds[at - 1] ?? -1)
+
+- kind: not compared
   because: It is no rule. It only tells the incremental engine which guards to skip
   branches:
     broker/actions/replication/channels.ts:
       - receiving.listWaiting
+      - watchingLinks.listWaiting
 
 - kind: other rule
   because: Only a leader of the quorum before Kafka 3.7 stays without a majority
@@ -485,7 +518,7 @@
       - epochsWith, unless start.epoch < epoch
     broker/missing-topics.ts:
       - asksForMissing, unless isServing(state, broker)
-      - asksForMissing, unless state.metadata[broker]?.partitions[partitionName(topic, 0)] === undefined
+      - asksForMissing, unless Object.keys(state.metadata[broker]?.partitions ?? {}).every((partition) => topicOf(partition) !== topic)
       - asksForMissing, unless connected(state.links, clientProcess(client), brokerProcess(broker))
     kraft/actions/brokers.ts:
       - decideHeartbeat, if process?.status !== "up"
@@ -535,6 +568,12 @@
       - truncateToRange, if leader.deletedBatches
 
 - kind: not reached
+  because: No run has had a follower ask for offsets at a broker that does not lead, or that does not know its epoch yet
+  branches:
+    broker/actions/replication/list-offsets.ts:
+      - HandleListOffsetsResponse.effect, unless result.error === "FENCED_LEADER_EPOCH"
+
+- kind: not reached
   because: No run has had an ISR change that is outdated in this way, or that changes nothing
   branches:
     broker/replica/isr-change.ts:
@@ -548,7 +587,6 @@
       - isSameIsr, unless a.every((broker, index) => broker === b[index])
     kraft/actions/alter-partition.ts:
       - HandleAlterPartition.effect, unless after !== metadata
-      - HandleAlterPartitionResponse.effect, if sent.brokerEpoch !== brokerEpoch
       - HandleAlterPartitionResponse.effect, if isRetried(result.error)
       - RetryAlterPartition.guard, unless newestVersion(state).metadata.brokers[broker]?.epoch === state.brokers[broker]?.brokerEpoch
     kraft/actions/new-disk.ts:

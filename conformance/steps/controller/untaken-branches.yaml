@@ -93,6 +93,13 @@
       - FailToRenewSession.guard
       - FailToRenewSession.effect
 - kind: not compared
+  because: Only an incident reassigns a partition to any list of replicas. The comparison replaces one replica, or reverses them
+  branches:
+    zk-mode/actions/administration/reassignment.ts:
+      - reassignmentActions, if kafka.behaviour.reassignsFreely
+      - reassignPartition
+
+- kind: not compared
   because: The brokers of the comparison have no disks
   branches:
     zk-mode/controller/context.ts:

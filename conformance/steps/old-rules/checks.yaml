@@ -373,6 +373,12 @@ rules:
     read:
       org.apache.kafka.raft.KafkaRaftClient$ListenerContext: [maybeFireLeaderChange]
 
+  kraft.combined-node:
+    release: 4.4.0
+    read:
+      kafka.server.KafkaRaftServer: [startup, shutdown]
+      kafka.server.ControllerServer: [shutdown]
+
   kraft.check-quorum:
     release: 4.4.0
     test: quorumRuns

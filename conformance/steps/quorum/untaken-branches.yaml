@@ -111,3 +111,14 @@
   branches:
     kraft/quorum/processes.ts:
       - staysWithoutMajority
+
+- kind: not compared
+  because: It needs a combined node, and conformance/survive compares that
+  files:
+    - kraft/quorum/handover.ts
+
+- kind: not compared
+  because: No static quorum of the comparison gets a request to add or remove a voter
+  branches:
+    kraft/quorum/membership.ts:
+      - changeTo.guard, if kraft.rules.staticQuorum

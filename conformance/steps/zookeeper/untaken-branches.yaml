@@ -286,7 +286,7 @@
     zookeeper/peer/zxid-gaps.ts:
       - isRefusedAfter, unless refusesGaps(behaviour)
     zookeeper/quorums.ts:
-      - quorumSize, unless kind === "majority"
+      - quorumSize, if kind === "half"
 
 - kind: impossible
   because: It only narrows a type, or repeats what the caller has checked

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"sync"
 	"sync/atomic"
+	"testing/synctest"
 	"time"
 
 	"github.com/hashicorp/go-hclog"
@@ -146,6 +147,8 @@ func (n *node) takeResponses() []clientResponse {
 
 func (n *node) shutDown() {
 	n.raft.Shutdown()
+	// The leader's loop must end a leadership transfer first. Otherwise that transfer retries its failing calls without a pause.
+	synctest.Wait()
 	close(n.transport.closed)
 }
 

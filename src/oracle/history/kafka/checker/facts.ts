@@ -102,6 +102,8 @@ export interface ReaderPosition {
 /** A read to the end of a log, after every fault. */
 export interface ObservedFinalRead extends ObservedRead {
   readonly end: number
+  /** The response shows that the log starts at this offset or before it. */
+  readonly startsBy: number
 }
 
 /** The durable records of a partition, by offset. It no longer changes after a request to delete the topic. */

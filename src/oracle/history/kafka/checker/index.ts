@@ -59,7 +59,7 @@ export function newKafkaChecker(
     const { number, event } = line
     const { f } = event
     if (f === "produce") producers.onRequest(line, transactions.openFor(event))
-    else if (f === "fetch" && event.final === true) notes.awaitFinal(event.partition as string)
+    else if (f === "fetch" && event.final === true) onFinalRequest(event.partition as string, number)
     else if (f === "poll") consumers.polls(line, transactions.openFor(event))
     else if (f === "subscribe") consumers.subscribes(event)
     else if (f === "commit" || f === "abort") transactions.ends(line)
@@ -67,6 +67,12 @@ export function newKafkaChecker(
     else if (f === "send-offsets") groups.commits(line, transactions.openFor(event))
     else if (f === "delete-topic") deletionsOf(cluster, event.topic as string).push([number])
     else if (f === "delete-records") recordDeletions.onRequest(line)
+  }
+
+  function onFinalRequest(name: string, line: number): void {
+    notes.awaitFinal(name)
+    const partition = cluster.partitions.get(name)
+    if (partition !== undefined) partition.finalAskedAt = line
   }
 
   function onResponse(line: HistoryLine<KafkaEvent>, request: KafkaEvent, by: OperationLines): void {

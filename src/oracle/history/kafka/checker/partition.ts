@@ -5,7 +5,7 @@
 import { cached } from "../../../../support/collections.ts"
 import type { OperationLines } from "../../checker.ts"
 import type { KafkaSettings } from "../settings.ts"
-import type { DurableOffset, ObservedBatch, ObservedLog, ObservedRecord } from "./facts.ts"
+import type { DurableOffset, ObservedBatch, ObservedLog, ObservedRecord, SkippedRange } from "./facts.ts"
 import type { CoverageNotes } from "./notes.ts"
 import type { KafkaViolation, KafkaViolations } from "./violations.ts"
 
@@ -44,12 +44,27 @@ export interface PartitionHistory {
   /** How many reads with records do not name their isolation level. */
   withoutIsolation: number
   hasUncommittedReads: boolean
-  /** Records below this offset may have been deleted on request. */
-  start: number
+  /** Set from the first `delete-records` on: the skips that show a gap, unless a deletion turns out to explain them. */
+  doubtfulGaps: { readonly skip: SkippedRange; readonly gap: KafkaViolation }[] | undefined
+  /** In the order of their requests. The list is filled after the last line, when it is known which were refused. */
+  recordDeletions: readonly RecordDeletion[]
+  /** The line of the last request for a final read. */
+  finalAskedAt: number | undefined
   /** Consumers may have been sent past the records below this offset, by a seek or by a poll that was lost. */
   jumpedTo: number
   /** The highest offset that a poll has shown. */
   polledTo: DurableOffset | undefined
+}
+
+/** A `delete-records` that was not refused. All fields but `askedAt` include the earlier ones of its partition. */
+export interface RecordDeletion {
+  readonly askedAt: number
+  /** The line by which it has taken effect. Infinite if its result is unknown. */
+  readonly doneAt: number
+  /** Records below this offset may be gone. */
+  readonly below: number
+  /** False for a deletion up to the high watermark. `below` then covers only the records that the history shows. */
+  readonly isExact: boolean
 }
 
 export function partitionOf(cluster: KafkaCheckerState, name: string): PartitionHistory {
@@ -69,7 +84,9 @@ export function partitionOf(cluster: KafkaCheckerState, name: string): Partition
     gap: undefined,
     withoutIsolation: 0,
     hasUncommittedReads: false,
-    start: 0,
+    doubtfulGaps: undefined,
+    recordDeletions: [],
+    finalAskedAt: undefined,
     jumpedTo: 0,
     polledTo: undefined,
   }

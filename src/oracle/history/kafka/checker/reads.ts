@@ -16,6 +16,7 @@ import {
   type PartitionHistory,
   partitionOf,
 } from "./partition.ts"
+import type { KafkaViolation } from "./violations.ts"
 
 /** Takes the response to `fetch`, or to `offsets`: the latest offset that a consumer can ask for is the high watermark. */
 export function recordFetch(
@@ -37,7 +38,10 @@ export function recordFetch(
     return
   }
   if (highWatermark !== undefined && highWatermark > lengthOf(log)) log.marks.push({ offset: highWatermark - 1, by })
-  if (isFinal) log.finals.push({ ...read, end: Math.max(next, (records.at(-1)?.[0] ?? -1) + 1) })
+  if (!isFinal) return
+  const end = Math.max(next, (records.at(-1)?.[0] ?? -1) + 1)
+  const startsBy = Math.max(next, records[0]?.[0] ?? highWatermark ?? Number.POSITIVE_INFINITY)
+  log.finals.push({ ...read, end, startsBy })
 }
 
 export const describeRecord = ({ value, offset }: Pick<ObservedRecord, "value" | "offset">): string =>
@@ -98,16 +102,19 @@ function recordSkip(
   read: ObservedRead,
   position: ReaderPosition | undefined,
 ): void {
-  log?.skips.push({ from, to, read, position })
-  if (position?.after === "earliest" || to <= partition.start) return
+  const skip = { from, to, read, position }
+  log?.skips.push(skip)
+  if (position?.after === "earliest" || partition.gap !== undefined) return
   const matters = [position?.by, read.by]
-  partition.gap ??= {
+  const gap: KafkaViolation = {
     property: "logs-have-no-gaps",
     part: partition.name,
     offset: from,
     matters,
     allowed: `a record at offset ${from}`,
   }
+  if (partition.doubtfulGaps === undefined) partition.gap = gap
+  else partition.doubtfulGaps.push({ skip, gap })
 }
 
 function recordEntry(

@@ -6,6 +6,7 @@ import { groupBy } from "../../../../../support/collections.ts"
 import { endOf, type ObservedBatch, type ObservedRecord } from "../facts.ts"
 import { durabilityProperty, newEntry, type PartitionHistory } from "../partition.ts"
 import { describeRecord } from "../reads.ts"
+import { deletedBelow } from "../record-deletions.ts"
 import type { KafkaViolations } from "../violations.ts"
 import { findFirstIndex } from "./sorted.ts"
 
@@ -29,7 +30,7 @@ export function checkDeleted(
   const isGone = (entry: ObservedRecord): boolean =>
     last !== undefined &&
     endOf(entry.by) < last[0] &&
-    entry.offset >= partition.start &&
+    entry.offset >= deletedBelow(partition, last) &&
     isCovered(entry.offset) &&
     entry.batch?.transaction === undefined &&
     !newest.has(entry)

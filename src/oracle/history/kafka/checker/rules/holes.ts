@@ -3,6 +3,7 @@
 // directions: in a dense log each hole needs such a record, and each acknowledged record needs a hole.
 
 import { endOf, isCommitted, isPinned, isRefused, lengthOf, type ObservedBatch } from "../facts.ts"
+import { deletionsBefore, hasFailedFinalRead, mayCrossDeletion } from "../record-deletions.ts"
 import { newSentAfter } from "./order.ts"
 import { findFirstIndex, type SortedLog } from "./sorted.ts"
 
@@ -81,8 +82,9 @@ export const isRequiredUnplaced = ({ durability, claimed, likeness, entries, tra
  */
 export function checkUnplaced(log: SortedLog, isWhole: boolean): void {
   const { partition, violations, finals } = log
-  const required = partition.batches.filter(isRequiredUnplaced)
-  if (required.length === 0 || partition.start > 0) return
+  const unplaced = partition.batches.filter(isRequiredUnplaced)
+  if (unplaced.length === 0) return
+  const required = withoutDeleted(log, unplaced)
   const holes = withoutSkips(log, findHoles(log, Number.POSITIVE_INFINITY))
   const sentAfter = newSentAfter(log)
   const lastAsked = finals.reduce((line, { by }) => Math.max(line, by[0]), 0)
@@ -119,6 +121,28 @@ export function checkUnplaced(log: SortedLog, isWhole: boolean): void {
     })
     return
   }
+}
+
+/**
+ * Removes the batches that a reader may have missed because of `delete-records`. The others were sent after the
+ * deletions, or lie above them, or above each offset at which a reader may have found the start of the log.
+ */
+function withoutDeleted(
+  { partition, skips, finals }: SortedLog,
+  batches: readonly ObservedBatch[],
+): readonly ObservedBatch[] {
+  const readers = [...skips.filter(mayCrossDeletion).map(({ read, to }) => ({ by: read.by, startsBy: to })), ...finals]
+  const lastRead = readers.reduce((line, { by }) => Math.max(line, endOf(by)), 0)
+  const deletions = deletionsBefore(partition, hasFailedFinalRead(partition) ? Number.POSITIVE_INFINITY : lastRead)
+  if (deletions === undefined) return batches
+  const shown = readers.reduce((most, { startsBy }) => Math.max(most, startsBy), 0)
+  const below = Math.min(
+    deletions.isExact ? deletions.below : Number.POSITIVE_INFINITY,
+    hasFailedFinalRead(partition) ? Number.POSITIVE_INFINITY : shown,
+  )
+  return batches.filter((batch) =>
+    batch.likeness === undefined ? batch.sentAt > deletions.doneAt || floorOf(batch) >= below : below === 0,
+  )
 }
 
 /**

@@ -7,6 +7,7 @@ import type { JepsenAnomaly } from "../../properties.ts"
 import { endOf, type ObservedFinalRead, type ObservedRecord, type SkippedRange } from "../facts.ts"
 import { durabilityProperty } from "../partition.ts"
 import { describeRecord } from "../reads.ts"
+import { deletedBelow, deletedInSkip, hasFailedFinalRead } from "../record-deletions.ts"
 import type { KafkaViolation } from "../violations.ts"
 import { findFirstInRange, requiredFor, type SortedLog } from "./sorted.ts"
 
@@ -40,7 +41,7 @@ export function checkSkips(log: SortedLog): void {
   const unread = { ...log, all: log.all.filter(isUnread), visible: log.visible.filter(isUnread) }
   for (const skip of skips) {
     const { read, position, to } = skip
-    const from = Math.max(skip.from, partition.start)
+    const from = Math.max(skip.from, deletedInSkip(partition, skip))
     const entry = findFirstInRange(requiredFor(log, read.isolation), from, to)
     if (entry === undefined) continue
     const reads = [position?.by, read.by]
@@ -69,7 +70,7 @@ export function checkFinalReads(log: SortedLog, isDense: boolean): void {
     const own = finals.filter((one) => one.isolation === isolation)
     const last = own.reduce((a, b) => (b.by[0] > a.by[0] ? b : a))
     const furthest = (isolation === "read_committed" ? own : finals).reduce(further)
-    const from = Math.max(furthest.end, partition.start)
+    const from = Math.max(furthest.end, deletedInFinalReads(log))
     const isKnown = (by: OperationLines): boolean => endOf(by) < last.by[0]
     const known = log.marks.reduce((most, { offset, by }) => (isKnown(by) ? Math.max(most, offset) : most), -1)
     const entry = requiredFor(log, isolation).find(
@@ -98,6 +99,15 @@ export function checkFinalReads(log: SortedLog, isDense: boolean): void {
       isAtEnd: true,
     })
   }
+}
+
+/**
+ * The offset below which a deletion explains that the final reads lack a record. It explains nothing beyond the start
+ * that a response shows.
+ */
+function deletedInFinalReads({ finals, partition }: SortedLog): number {
+  if (hasFailedFinalRead(partition)) return deletedBelow(partition)
+  return finals.reduce((most, { by, startsBy }) => Math.max(most, Math.min(startsBy, deletedBelow(partition, by))), 0)
 }
 
 const further = (a: ObservedFinalRead, b: ObservedFinalRead): ObservedFinalRead => (b.end >= a.end ? b : a)

@@ -6,10 +6,12 @@
 // `given` is the event that assigned the partition to a member. Its `formedAt` is the line at which any member first
 // heard of that generation, and its `kept` is the member's position if it already had the partition.
 
+import type { OperationLines } from "../../../checker.ts"
 import type { ConsumerStart, ConsumerStop } from "../consumers.ts"
 import { endOf, isCommitted } from "../facts.ts"
 import type { ObservedCommit, ObservedGroupOffsets } from "../groups.ts"
 import type { KafkaCheckerState } from "../partition.ts"
+import { deletedBelow } from "../record-deletions.ts"
 import { isUnread, newLossViolation } from "./losses.ts"
 import type { KafkaObservations } from "./observations.ts"
 import { canBeFetched, settledAt } from "./offsets.ts"
@@ -31,9 +33,9 @@ function newestBefore(commits: readonly ObservedCommit[]): (line: number) => Obs
 const certainAt = (commit: ObservedCommit): number =>
   Math.max(settledAt(commit), endOf(commit.transaction?.outcome?.by ?? commit.by))
 
-/** Whether an offset was certainly within the log before `line`. An offset outside the log makes a consumer reset its position. */
-const isInLog = ({ marks, partition }: SortedLog, offset: number, line: number): boolean =>
-  offset >= partition.start &&
+/** Whether an offset was certainly within the log from `line` to the end of a poll. An offset outside the log makes a consumer reset its position. */
+const isInLog = ({ marks, partition }: SortedLog, offset: number, line: number, poll: OperationLines): boolean =>
+  offset >= deletedBelow(partition, poll) &&
   (offset === 0 || marks.some((mark) => mark.offset >= offset - 1 && endOf(mark.by) < line))
 
 /** A member begins at the offset that its group had when it got the partition, or at one that was committed since. */
@@ -68,7 +70,7 @@ export function checkMemberStarts(
     const lowest = possible[0]
     const highest = possible.at(-1)
     // If such a commit may lie outside the log, the member may have reset its position, so nothing is decided.
-    if ([lowest, highest].some((one) => one !== undefined && !isInLog(log, one.offset, given.by[0]))) continue
+    if ([lowest, highest].some((one) => one !== undefined && !isInLog(log, one.offset, given.by[0], by))) continue
     // Tells polls.ts that the group's offset decided this start, so `auto.offset.reset` does not apply.
     start.isJudged = true
     if (lowest === undefined) continue
@@ -100,11 +102,11 @@ export function checkStop(
   const hasOffset =
     given?.group !== undefined &&
     newestBefore(commits)(given.by[0]) !== undefined &&
-    isInLog(log, committed, given.by[0])
+    isInLog(log, committed, given.by[0], by)
   // Without a position, it may begin at a commit that the history does not show, unless its group is known.
   const isStartKnown =
     given?.group !== undefined && !settings.otherProducers && (hasOffset || settings.reset === "earliest")
-  const from = Math.max(position?.next ?? committed, consumers.progressOf(stop), log.partition.start)
+  const from = Math.max(position?.next ?? committed, consumers.progressOf(stop), deletedBelow(log.partition, by))
   const entry = findFirstInRange(log.visible, from)
   if (
     entry === undefined ||

@@ -5,6 +5,7 @@ import type { ConsumerStart, LastPoll } from "../consumers.ts"
 import { endOf, isAborted } from "../facts.ts"
 import type { ObservedGroupOffsets } from "../groups.ts"
 import type { PartitionHistory } from "../partition.ts"
+import { deletedBelow } from "../record-deletions.ts"
 import { isUnread, newLossViolation } from "./losses.ts"
 import { findFirstIndex, findFirstInRange, requiredFor, type SortedLog } from "./sorted.ts"
 
@@ -22,8 +23,9 @@ export function checkStarts(
   isWhole: boolean,
 ): void {
   const { partition, violations } = log
-  const unread = findFirstInRange(log.visible.filter(isUnread), latestStart(partition, offsets))
   const { polledTo } = partition
+  const from = Math.max(latestStart(partition, offsets), deletedBelow(partition, polledTo?.by))
+  const unread = findFirstInRange(log.visible.filter(isUnread), from)
   if (isWhole && unread !== undefined && polledTo !== undefined && unread.offset < polledTo.offset) {
     const beyond = starts.find(({ offset }) => offset > unread.offset) ?? polledTo
     violations.add({ ...newLossViolation(log, unread, "lost-write", [beyond.by]), isByAbsence: true })
@@ -33,7 +35,7 @@ export function checkStarts(
   for (const { offset, given, by, isolation, reached = offset } of starts.filter(({ isJudged }) => !isJudged)) {
     const required = requiredFor(log, isolation)
     const before = required[findFirstIndex(required, (one) => one.offset >= offset) - 1]
-    if (before === undefined || before.offset < partition.start) continue
+    if (before === undefined || before.offset < deletedBelow(partition, by)) continue
     const own = (given?.group !== undefined && committed.get(given.group)) || []
     const commits = own.length > 0 ? own : ofAnyGroup
     const next = commits[findFirstIndex(commits, (one) => one > before.offset)] ?? Number.POSITIVE_INFINITY
@@ -47,11 +49,9 @@ export function checkStarts(
   }
 }
 
-/** No consumer has been sent beyond this offset without reading up to it. */
-export const latestStart = ({ start, jumpedTo }: PartitionHistory, offsets: readonly ObservedGroupOffsets[]): number =>
-  offsets
-    .flatMap(({ commits }) => commits)
-    .reduce((most, { offset }) => Math.max(most, offset), Math.max(start, jumpedTo))
+/** No commit or seek has sent a consumer beyond this offset without its reading up to it. */
+export const latestStart = ({ jumpedTo }: PartitionHistory, offsets: readonly ObservedGroupOffsets[]): number =>
+  offsets.flatMap(({ commits }) => commits).reduce((most, { offset }) => Math.max(most, offset), jumpedTo)
 
 const offsetsIn = (commits: ObservedGroupOffsets["commits"]): readonly number[] =>
   commits
@@ -67,7 +67,7 @@ export function checkUnseen(
   const unread = log.visible.filter(isUnread)
   // One violation is enough, and it names the last poll that shows it.
   for (const { poll, from } of polls.toReversed()) {
-    const entry = findFirstInRange(unread, Math.max(from, log.partition.start))
+    const entry = findFirstInRange(unread, Math.max(from, deletedBelow(log.partition, poll.by)))
     if (
       entry === undefined ||
       endOf(entry.by) > poll.by[0] ||

@@ -5,6 +5,7 @@ import { groupBy } from "../../../../../support/collections.ts"
 import { isAborted, isCommitted, isRefused, type ObservedBatch } from "../facts.ts"
 import type { ObservedGroupOffsets } from "../groups.ts"
 import type { KafkaCheckerState } from "../partition.ts"
+import { deletedBelow } from "../record-deletions.ts"
 import type { SortedLog } from "./sorted.ts"
 
 const property = "processed-once"
@@ -60,7 +61,7 @@ export function checkProcessing(
     if (final === undefined || !commits.some(({ transaction }) => transaction && writers.has(transaction))) continue
     const skipped = visible.find(
       ({ offset }) =>
-        offset >= Math.max(first, partition.start) &&
+        offset >= Math.max(first, deletedBelow(partition, final.by)) &&
         offset < final.offset &&
         byInput.get(offset)?.some(mayBeVisible) !== true,
     )

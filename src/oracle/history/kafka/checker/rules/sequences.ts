@@ -2,6 +2,7 @@
 // not show every record, so a jump from 3 to 5 passes if number 4 can be at an offset in between that nobody has read.
 
 import { isIdempotent, isRefused, type ObservedBatch } from "../facts.ts"
+import { deletedBelow } from "../record-deletions.ts"
 import { type AttributedRecord, isAttributed } from "./order.ts"
 import type { SortedLog } from "./sorted.ts"
 
@@ -59,7 +60,7 @@ export function checkSequences(log: SortedLog, isComplete: boolean): void {
     if (numbers === undefined) continue
     const last = lastOf.get(numbers.id)
     lastOf.set(numbers.id, { entry, numbers, free })
-    if (last === undefined || last.entry.offset < partition.start) continue
+    if (last === undefined || last.entry.offset < deletedBelow(partition, entry.by)) continue
     const missing = countMissing(last.numbers, numbers)
     if (missing >= 0 && missing <= free - last.free && (!isComplete || mayPrecede(numbers, missing))) continue
     const matters = [last.entry.batch.place, entry.batch.place, last.entry.by, entry.by]

@@ -4,6 +4,7 @@
 import { formatCount } from "../../../../../support/text.ts"
 import type { LeftOut } from "../../../read/history.ts"
 import { lengthOf } from "../facts.ts"
+import { deletedBelow } from "../record-deletions.ts"
 import { isRequiredUnplaced } from "./holes.ts"
 import { isUnread } from "./losses.ts"
 import type { KafkaObservations } from "./observations.ts"
@@ -60,7 +61,8 @@ export function noteUncovered(
     if (hasTransactions) notes.count("unknownIsolation", partition.withoutIsolation)
     notes.count("resentWithAcks1", batches.filter((one) => one.isWritten && !one.durability && one.requests > 1).length)
     if (mayVanish || settings.uncleanElection || mayBeDeleted) continue
-    const unread = visible.filter((entry) => isUnread(entry) && entry.offset >= partition.start).length
+    const start = deletedBelow(partition)
+    const unread = visible.filter((entry) => isUnread(entry) && entry.offset >= start).length
     const unplaced = batches.reduce((sum, one) => sum + (isRequiredUnplaced(one) ? one.values.length : 0), 0)
     const isDense = !hasTransactions && !settings.gaps && !settings.otherProducers
     if (isDense) notes.count("holes", lengthOf({ marks }) - all.length)

@@ -183,3 +183,35 @@ test.each([
   "case $SITE in east) echo east;; esac",
   "cat > /etc/jaas.conf <<EOF\nKafkaServer {\n  Login required;\n};\nEOF",
 ])("harmless code keeps a pass: %s", (code) => expect(gateAfter(code)).toBe("passes"))
+
+test("a hidden list of voters need not name all controllers, unless the quorum or an option shows them", () => {
+  const hidden = { ...threeReplicas, KAFKA_CONTROLLER_QUORUM_VOTERS: "${VOTERS}" }
+  const file = compose(kraftNodes([combined, combined, combined], () => hidden))
+  const status = "ClusterId: x\nLeaderId: 1\nCurrentVoters: [1,2,3]\nCurrentObservers: []\n"
+  expect(gate(file)).toMatch(/^undecided: .*do not show the value of KAFKA_CONTROLLER_QUORUM_VOTERS/)
+  expect([gate({ file, status }), gate(file, "any broker", { controllers: 3 })]).toEqual(["passes", "passes"])
+})
+
+test("a hidden data folder need not be on the pod's persistent volume", () => {
+  const withFolder = (folder: object): string => {
+    const variables = {
+      ...threeReplicas,
+      KAFKA_ZOOKEEPER_CONNECT: connect,
+      KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://:9092",
+    }
+    const env = Object.entries(variables).map(([name, value]) => ({ name, value: String(value) }))
+    const container = {
+      image: "confluentinc/cp-kafka:7.6.1",
+      env: [...env, { name: "KAFKA_LOG_DIRS", ...folder }],
+      volumeMounts: [{ name: "data", mountPath: "/data" }],
+    }
+    const volumeClaimTemplates = [{ metadata: { name: "data" } }]
+    const spec = { replicas: 3, template: { spec: { containers: [container] } }, volumeClaimTemplates }
+    const set = { apiVersion: "apps/v1", kind: "StatefulSet", metadata: { name: "kafka" }, spec }
+    return gate(JSON.stringify(set), "any broker", { zookeeper: 3 })
+  }
+  expect(withFolder({ value: "/data/kafka" })).toBe("passes")
+  expect(withFolder({ valueFrom: { fieldRef: { fieldPath: "metadata.annotations['folder']" } } })).toMatch(
+    /^undecided: .*whether the data is on a persistent volume. Give log.dirs a literal value/,
+  )
+})

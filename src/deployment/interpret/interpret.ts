@@ -81,7 +81,7 @@ export function interpretInputs(
       layout,
       release: isEnsemble(layout) ? zooKeeperReleaseOf(parts) : releaseOf(parts, overrides)?.replace(/\.x$/i, ""),
       // Without files, the options describe a cluster that has the defaults.
-      doubts: described.length === 0 ? [] : collectUncertainties(interpretation, described, overrides),
+      doubts: described.length === 0 ? [] : collectUncertainties(interpretation, described, parts, overrides),
       mistakes: interpretation.mistakes,
       sources: { parts, nodes: interpretation.nodes },
       brokerSettings: interpretation.nodes.filter(({ isBroker }) => isBroker),
@@ -134,6 +134,7 @@ export const describeMistake = (mistake: ConfigMistake): string =>
 function collectUncertainties(
   { notes, guesses, mistakes }: Interpretation,
   described: readonly ClusterInput[],
+  { observed }: ClusterParts,
   overrides: ClusterOverrides,
 ): readonly InputUncertainty[] {
   const noted = groupBy([...notes, ...described.flatMap((one) => one.notes ?? [])], ({ gap }) => gap)
@@ -142,9 +143,10 @@ function collectUncertainties(
     ...[...noted].flatMap(([gap, same]) => (gap === undefined ? [] : noteTexts(same).map((says) => ({ gap, says })))),
     ...[...guesses].map(([says, gap]) => ({ gap, says })),
   ]
-  // An option that states the size of the quorum closes all gaps about its voters.
+  // An option that states the size of the quorum closes all gaps about its voters. A tool's output shows only who votes.
   const hasVoters = (overrides.zookeeper ?? overrides.controllers) !== undefined
-  return all.filter(({ gap }) => !(hasVoters && gap.endsWith("voters")))
+  const showsVoters = observed.some(({ role }) => role === "controller")
+  return all.filter(({ gap }) => !(hasVoters && gap.endsWith("voters")) && !(showsVoters && gap === "voters"))
 }
 
 /**

@@ -270,12 +270,12 @@ function ephemeralOf(server: WorkloadServer, inventory: ResourceInventory): Inpu
     contained.isDataSure ||
     lost === contained.metadataFolder ||
     (!isHidden && parseImage(image?.text ?? "").family !== "unknown")
-  inventory.note(
-    at,
-    isSure
-      ? `the data is in ${lost}, which is on none of the pod's persistent volumes`
-      : "the files do not show where the data is. It is assumed to be on the pod's persistent volume",
-  )
+  if (isSure) inventory.note(at, `the data is in ${lost}, which is on none of the pod's persistent volumes`)
+  else {
+    const setting = contained.kind === "broker" ? "log.dirs" : "dataDir"
+    const says = `the files do not show whether the data is on a persistent volume. Give ${setting} a literal value`
+    inventory.note(at, says, "unseen")
+  }
   return isSure ? at : undefined
 }
 

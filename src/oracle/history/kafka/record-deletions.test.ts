@@ -44,12 +44,36 @@ test("a deletion does not explain what was missing before its request", () => {
 })
 
 test("a deletion removes only the start of a log", () => {
-  for (const deletion of [deletes(3, timedOut), deletes(99, timedOut), deletes(3)]) {
+  for (const deletion of [deletes(3, timedOut), deletes(3)]) {
     expect(outcomeOf([sent, deletion, ends("0a 1b")])).toBe(lost)
     expect(outcomeOf([sent, deletion, ends("0a 2c")], gaps)).toBe(lost)
     expect(outcomeOf([sent, deletion, ends("", { highWatermark: 2 })])).toBe(lost)
     expect(outcomeOf([sent, deletion, ends("", { highWatermark: 3 })])).toBe("passed")
   }
+})
+
+test("an offset beyond the end of the log deletes no later record, and none at all without a success", () => {
+  expect(outcomeOf([sent, deletes(99, timedOut), ends("")])).toBe(lost)
+  expect(outcomeOf([sent, deletes(99, timedOut), ends("")], { otherProducers: true })).toBe("passed")
+  expect(outcomeOf([sent, deletes(99), wrote("ann", "d", 3), ends("")])).toBe(lost)
+})
+
+test("no more records without a known offset are deleted than fit below the offset of the deletion", () => {
+  const unplaced = [..."abc"].map((value) => wrote("ann", value))
+  expect(outcomeOf([unplaced, deletes(2), ends("")])).toBe(lost)
+  expect(outcomeOf([unplaced, deletes(3), ends("")])).toBe("passed")
+  expect(outcomeOf([unplaced, deletes(1), ends("1b", { offset: 1 })])).toBe(lost)
+  expect(outcomeOf([unplaced, deletes(1), ends("1b 2c")])).toBe("passed")
+})
+
+test("an empty final poll also shows the loss of a record without a known offset", () => {
+  const unplaced = [wrote("ann", "a"), wrote("ann", "b")]
+  const seeks = [does("bob", "assign", { partitions: ["t-0"] }), does("bob", "seek", { partition: "t-0", offset: 0 })]
+  const stops = polled("bob", "", final)
+  expect(outcomeOf([unplaced, seeks, polled("bob", "0a"), stops])).toBe(lost)
+  expect(outcomeOf([unplaced, seeks, polled("bob", "0a 1b"), stops, wrote("ann", "c")])).toBe("passed")
+  expect(outcomeOf([unplaced, deletes(1), seeks, stops])).toBe(lost)
+  expect(outcomeOf([unplaced, deletes(2), seeks, stops])).toBe("passed")
 })
 
 test("a deletion between the pages of a final read can make the next page fail", () => {

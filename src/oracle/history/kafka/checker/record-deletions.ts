@@ -43,7 +43,7 @@ export function newRecordDeletions(cluster: KafkaCheckerState): RecordDeletions 
     },
     end() {
       const byPartition = Map.groupBy(requests, ([, { partition }]) => partition)
-      for (const [partition, own] of byPartition) partition.recordDeletions = accumulate(partition, own)
+      for (const [partition, own] of byPartition) partition.recordDeletions = accumulate(cluster, partition, own)
       const isEndless = ([, { offset, done }]: readonly [number, DeletionRequest]): boolean =>
         offset === undefined && done === undefined
       cluster.notes.count("endlessDeletions", [...byPartition.values()].filter((own) => own.some(isEndless)).length)
@@ -53,14 +53,21 @@ export function newRecordDeletions(cluster: KafkaCheckerState): RecordDeletions 
 }
 
 function accumulate(
+  { settings }: KafkaCheckerState,
   partition: PartitionHistory,
   requests: readonly (readonly [number, DeletionRequest])[],
 ): readonly RecordDeletion[] {
   const endBefore = newEndBefore(partition)
+  // In such a log, each offset belongs to a record that the history shows.
+  const isCounted =
+    !(settings.gaps || settings.compaction || settings.otherProducers || settings.retries) &&
+    partition.batches.every(({ transaction }) => transaction === undefined)
   let all: RecordDeletion = { askedAt: 0, doneAt: 0, below: 0, isExact: true }
   return requests.map(([askedAt, { offset, done }]) => {
     const doneAt = done?.line ?? unbounded
-    const below = offset ?? Math.max(done?.sent ?? partition.sent, endBefore(doneAt))
+    const end = Math.max(done?.sent ?? partition.sent, endBefore(doneAt))
+    // Kafka refuses an offset beyond the high watermark. A server that reports success can have deleted only what it had.
+    const below = isCounted && offset !== undefined && offset > end ? (done === undefined ? 0 : end) : (offset ?? end)
     all = {
       askedAt,
       doneAt: Math.max(all.doneAt, doneAt),

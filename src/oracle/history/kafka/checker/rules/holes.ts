@@ -3,6 +3,7 @@
 // directions: in a dense log each hole needs such a record, and each acknowledged record needs a hole.
 
 import { endOf, isCommitted, isPinned, isRefused, lengthOf, type ObservedBatch } from "../facts.ts"
+import type { RecordDeletion } from "../partition.ts"
 import { deletionsBefore, hasFailedFinalRead, mayCrossDeletion } from "../record-deletions.ts"
 import { newSentAfter } from "./order.ts"
 import { findFirstIndex, type SortedLog } from "./sorted.ts"
@@ -80,11 +81,37 @@ export const isRequiredUnplaced = ({ durability, claimed, likeness, entries, tra
  * A record that was acknowledged without an offset, and that nobody has read, lies in a hole that no reader has passed over. That
  * is before each record that was sent later, and before the end of the final read.
  */
-export function checkUnplaced(log: SortedLog, isWhole: boolean): void {
+export function checkUnplaced(
+  log: SortedLog,
+  isWhole: boolean,
+  batches: readonly ObservedBatch[] = log.partition.batches,
+): void {
+  const required = batches.filter(isRequiredUnplaced)
+  if (required.length === 0) return
+  const { below, doneAt } = findDeletedPart(log)
+  // Any of them can also lie in the part that the readers may have found deleted.
+  const skips = log.skips.filter(({ to }) => to > below).map((one) => ({ ...one, from: Math.max(one.from, below) }))
+  const finals = log.finals.map((one) => ({ ...one, end: Math.max(one.end, below) }))
+  if (Number.isFinite(below)) placeInHoles({ ...log, skips, finals }, required, isWhole)
+  // That does not hold for those that were sent after the deletions.
+  const later = required.filter(({ likeness, sentAt }) => likeness === undefined && sentAt > doneAt)
+  if (below > 0) placeInHoles(log, later, isWhole)
+}
+
+/** The offset below which a reader may have missed records because of `delete-records`, and the line by which they were deleted. */
+function findDeletedPart({ partition, skips, finals }: SortedLog): Pick<RecordDeletion, "below" | "doneAt"> {
+  const unbounded = Number.POSITIVE_INFINITY
+  const readers = [...skips.filter(mayCrossDeletion).map(({ read, to }) => ({ by: read.by, startsBy: to })), ...finals]
+  const highest = (numbers: readonly number[]): number =>
+    hasFailedFinalRead(partition) ? unbounded : numbers.reduce((a, b) => Math.max(a, b), 0)
+  const deletions = deletionsBefore(partition, highest(readers.map(({ by }) => endOf(by))))
+  if (deletions === undefined) return { below: 0, doneAt: 0 }
+  const shown = highest(readers.map(({ startsBy }) => startsBy))
+  return { below: Math.min(deletions.isExact ? deletions.below : unbounded, shown), doneAt: deletions.doneAt }
+}
+
+function placeInHoles(log: SortedLog, required: readonly ObservedBatch[], isWhole: boolean): void {
   const { partition, violations, finals } = log
-  const unplaced = partition.batches.filter(isRequiredUnplaced)
-  if (unplaced.length === 0) return
-  const required = withoutDeleted(log, unplaced)
   const holes = withoutSkips(log, findHoles(log, Number.POSITIVE_INFINITY))
   const sentAfter = newSentAfter(log)
   const lastAsked = finals.reduce((line, { by }) => Math.max(line, by[0]), 0)
@@ -121,28 +148,6 @@ export function checkUnplaced(log: SortedLog, isWhole: boolean): void {
     })
     return
   }
-}
-
-/**
- * Removes the batches that a reader may have missed because of `delete-records`. The others were sent after the
- * deletions, or lie above them, or above each offset at which a reader may have found the start of the log.
- */
-function withoutDeleted(
-  { partition, skips, finals }: SortedLog,
-  batches: readonly ObservedBatch[],
-): readonly ObservedBatch[] {
-  const readers = [...skips.filter(mayCrossDeletion).map(({ read, to }) => ({ by: read.by, startsBy: to })), ...finals]
-  const lastRead = readers.reduce((line, { by }) => Math.max(line, endOf(by)), 0)
-  const deletions = deletionsBefore(partition, hasFailedFinalRead(partition) ? Number.POSITIVE_INFINITY : lastRead)
-  if (deletions === undefined) return batches
-  const shown = readers.reduce((most, { startsBy }) => Math.max(most, startsBy), 0)
-  const below = Math.min(
-    deletions.isExact ? deletions.below : Number.POSITIVE_INFINITY,
-    hasFailedFinalRead(partition) ? Number.POSITIVE_INFINITY : shown,
-  )
-  return batches.filter((batch) =>
-    batch.likeness === undefined ? batch.sentAt > deletions.doneAt || floorOf(batch) >= below : below === 0,
-  )
 }
 
 /**

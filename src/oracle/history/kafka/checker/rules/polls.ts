@@ -6,6 +6,7 @@ import { endOf, isAborted } from "../facts.ts"
 import type { ObservedGroupOffsets } from "../groups.ts"
 import type { PartitionHistory } from "../partition.ts"
 import { deletedBelow } from "../record-deletions.ts"
+import { checkUnplaced } from "./holes.ts"
 import { isUnread, newLossViolation } from "./losses.ts"
 import { findFirstIndex, findFirstInRange, requiredFor, type SortedLog } from "./sorted.ts"
 
@@ -64,6 +65,8 @@ export function checkUnseen(
   log: SortedLog,
   polls: readonly { readonly poll: LastPoll; readonly from: number }[],
 ): void {
+  const last = polls.findLast(({ from }) => Number.isFinite(from))
+  if (last !== undefined) checkUnplacedBefore(log, last.poll, last.from)
   const unread = log.visible.filter(isUnread)
   // One violation is enough, and it names the last poll that shows it.
   for (const { poll, from } of polls.toReversed()) {
@@ -77,4 +80,11 @@ export function checkUnseen(
     log.violations.add({ ...newLossViolation(log, entry, "unseen", [poll.by]), isByAbsence: true })
     return
   }
+}
+
+/** For a record without a known offset, an empty final poll is a final read that ends at the consumer's position. */
+function checkUnplacedBefore(log: SortedLog, { by }: LastPoll, end: number): void {
+  const finals = [{ by, end, startsBy: Number.POSITIVE_INFINITY, isolation: undefined, isPoll: true }]
+  const due = log.partition.batches.filter(({ transaction }) => (transaction?.commit?.[0] ?? 0) < by[0])
+  checkUnplaced({ ...log, finals }, true, due)
 }

@@ -362,6 +362,7 @@ test("a probe of the broker's port needs pods that start together", () => {
 
 test.each([
   [{ KAFKA_LOG_DIRS: "/dev/shm/kafka" }, {}],
+  [{ KAFKA_LOG_DIRS: "/dev/shm/$NAME" }, {}],
   [{ KAFKA_LOG_DIRS: "/data", KAFKA_METADATA_LOG_DIR: "/run/metadata" }, { tmpfs: ["/run"] }],
 ])("data in memory is ephemeral: %j", (variables, more) => {
   expect(gate(nodes(() => variables, more)).violations).toMatchObject([{ cause: { loss: "ephemeralStorage" } }])

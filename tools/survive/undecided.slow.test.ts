@@ -1,5 +1,8 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are variables of a shell
+import { writeFileSync } from "node:fs"
+import { join } from "node:path"
 import { expect, test } from "vitest"
+import { survive } from "../../src/commands/survive/survive.ts"
 import {
   combined,
   compose,
@@ -11,6 +14,7 @@ import {
   zooServers,
 } from "../../test/helpers/survive/operator-files.ts"
 import { gate } from "../../test/helpers/survive/survive-gate.ts"
+import { toyRoot } from "../../test/helpers/toy-io.ts"
 
 const ids = [1, 2, 3]
 const ZOO_SERVERS = zooServers("z1", "z2", "z3")
@@ -193,7 +197,8 @@ test("a hidden list of voters need not name all controllers, unless the quorum o
 })
 
 test("a hidden data folder need not be on the pod's persistent volume", () => {
-  const withFolder = (folder: object): string => {
+  const secret = { valueFrom: { secretKeyRef: { name: "absent", key: "folder" } } }
+  const withFolders = (folders: readonly object[], more: object = {}): string => {
     const variables = {
       ...threeReplicas,
       KAFKA_ZOOKEEPER_CONNECT: connect,
@@ -202,7 +207,8 @@ test("a hidden data folder need not be on the pod's persistent volume", () => {
     const env = Object.entries(variables).map(([name, value]) => ({ name, value: String(value) }))
     const container = {
       image: "confluentinc/cp-kafka:7.6.1",
-      env: [...env, { name: "KAFKA_LOG_DIRS", ...folder }],
+      env: [...env, ...folders],
+      ...more,
       volumeMounts: [{ name: "data", mountPath: "/data" }],
     }
     const volumeClaimTemplates = [{ metadata: { name: "data" } }]
@@ -210,8 +216,46 @@ test("a hidden data folder need not be on the pod's persistent volume", () => {
     const set = { apiVersion: "apps/v1", kind: "StatefulSet", metadata: { name: "kafka" }, spec }
     return gate(JSON.stringify(set), "any broker", { zookeeper: 3 })
   }
-  expect(withFolder({ value: "/data/kafka" })).toBe("passes")
-  expect(withFolder({ valueFrom: { fieldRef: { fieldPath: "metadata.annotations['folder']" } } })).toMatch(
+  const logs = (folder: object) => ({ name: "KAFKA_LOG_DIRS", ...folder })
+  const hidden = /^undecided: .*do not show the value of KAFKA_\w+, so the data may not outlive a restart/
+  expect(withFolders([logs({ value: "/data/kafka" })])).toBe("passes")
+  expect(withFolders([{ name: "X", ...secret }, logs({ value: "/data/$(X)" })])).toBe("passes")
+  expect(withFolders([logs({ valueFrom: { fieldRef: { fieldPath: "metadata.annotations['x']" } } })])).toMatch(hidden)
+  expect(withFolders([logs({ value: "/data/kafka" }), { name: "KAFKA_METADATA_LOG_DIR", ...secret }])).toMatch(hidden)
+  expect(withFolders([], { envFrom: [{ secretRef: { name: "absent" } }] })).toMatch(
     /^undecided: .*whether the data is on a persistent volume. Give log.dirs a literal value/,
   )
+})
+
+const threeNodes = (variables: Record<string, string>) =>
+  kraftNodes([combined, combined, combined], () => ({ ...threeReplicas, ...variables }))
+
+test.each([
+  ["${X}", /^undecided: .*do not show the value of KAFKA_LOG_DIRS/],
+  ["/var/lib/kafka/${X}", /^passes$/],
+])("in Compose, the data folder %s passes only if its volume is known", (KAFKA_LOG_DIRS, verdict) => {
+  expect(gate(compose(threeNodes({ KAFKA_LOG_DIRS })))).toMatch(verdict)
+})
+
+test.each(["1@n1:9093,2@n2:9093,${X}", "1@n1:9093,2@n2:9093,3@n3:9093,${X}"])(
+  "a variable in the place of an address is not counted as one voter: %s",
+  (KAFKA_CONTROLLER_QUORUM_VOTERS) => {
+    expect(gate(compose(threeNodes({ KAFKA_CONTROLLER_QUORUM_VOTERS })))).toMatch(/^undecided: .*do not show the value/)
+  },
+)
+
+test("a hidden zookeeper.connect need not name the ensemble in the files", () => {
+  const file = inCompose(3).replaceAll(connect, "${X}")
+  expect(gate(file, "any ZooKeeper server")).toMatch(/^undecided: .*do not show the value of KAFKA_ZOOKEEPER_CONNECT/)
+  expect(gate(file, "any ZooKeeper server", { zookeeper: 3 })).toBe("passes")
+})
+
+test("a missing env_file may list the voters, so the servers may start", () => {
+  const without = Object.entries(threeNodes({})).map(([name, one]) => {
+    const { KAFKA_CONTROLLER_QUORUM_VOTERS: _, ...environment } = one.environment
+    return [name, { ...one, environment, env_file: "absent.env" }]
+  })
+  const file = join(toyRoot(), "compose.yaml")
+  writeFileSync(file, compose(Object.fromEntries(without)))
+  expect(survive({ files: [file], events: 1 }).verdict).toBe("undecided")
 })

@@ -240,16 +240,16 @@ export interface ClusterInput {
 /** Whether a setting of a broker is a default for topics. */
 export const isTopicDefault = (name: string): boolean => ofTopics.some((pattern) => pattern.test(name))
 
-/** The gap that a setting without a known value leaves. A hidden list of voters need not name all controllers. */
+/** The gap that a setting without a known value leaves. A hidden list need not name all servers of the quorum. */
 export function gapOf(name: string): InputGap | undefined {
   if (name === "replication.factor") return "default.replication.factor"
-  if (name === "controller.quorum.voters") return "voters"
+  if (name === "controller.quorum.voters" || name === "zookeeper.connect") return "voters"
   return isTopicDefault(name) ? (name as InputGap) : undefined
 }
 
 /** The gap that an edit leaves if it is not applied. The files then show an outdated value, also for the quorum. */
 export const gapOfEdit = (name: string): InputGap | undefined =>
-  /^(server\.\d+|zookeeper\.connect|process\.roles)$/.test(name) ? "voters" : gapOf(name)
+  /^(server\.\d+|process\.roles)$/.test(name) ? "voters" : gapOf(name)
 
 const ofTopics = [
   /^(default\.replication\.factor|min\.insync\.replicas|unclean\.leader\.election\.enable)$/,

@@ -2,6 +2,7 @@
 
 import { parseImage } from "../../../formats/spec/images.ts"
 import { type Container, type ContainerServer, notesOf, readContainer } from "../containers/container.ts"
+import { isPartlyKnown } from "../containers/environment.ts"
 import { readTopicSetup, type TopicSetup } from "../containers/setup-commands.ts"
 import { splitWords } from "../containers/shell.ts"
 import { newInputError } from "../input-error.ts"
@@ -99,7 +100,9 @@ export function readServer(
   const isOwnFolder =
     !found.isDataSure && /^(wurstmeister|debezium|unknown)$/.test(parseImage(container.image?.text ?? "").family)
   const storage = folders.flatMap(({ folder, mount }) =>
-    mount?.volume ? { ...locationOf(mount), name: mount.volume + folder.slice(mount.target.length) } : [],
+    mount?.volume && !isPartlyKnown(folder)
+      ? { ...locationOf(mount), name: mount.volume + folder.slice(mount.target.length) }
+      : [],
   )
   const sealed = folders.flatMap(({ folder, mount }): InputNote | [] => {
     const says = `${name} may not start, because its data folder ${folder} is read-only. Mount a writable volume there`
@@ -111,6 +114,8 @@ export function readServer(
   const disks = folders.map(({ mount }) => mount)
   return {
     ...found,
+    // A missing file may have any setting, so no rejection at startup is certain.
+    ...(lost.length > 0 && { startup: { ...found.startup, unknownSettings: undefined } }),
     ...(isLocal && !(isOwnFolder && found.kind === "broker") && { storage }),
     ...(found.metadataFolder !== undefined && {
       hasMetadataDisk: !disks.slice(0, -1).includes(disks.at(-1)),

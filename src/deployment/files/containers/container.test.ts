@@ -181,7 +181,7 @@ describe("commands", () => {
 describe("unknown values", () => {
   test.each([
     ["${A}:2181,${B}:2181", true],
-    ["${A},${B}", true],
+    ["${A},${B}", false],
     ["${ALL}/kafka", false],
     ["$(cat a:b)", false],
   ])("the addresses %s are counted: %s", (value, isKept) => {

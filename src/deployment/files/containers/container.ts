@@ -19,7 +19,7 @@ import {
 } from "../setting.ts"
 import { type Container, ContainerReader } from "./container-reader.ts"
 import { readDirectSettings, type StartSettings } from "./direct-start.ts"
-import { type DraftSetting, describeUnknownValue, isCountable } from "./environment.ts"
+import { type DraftSetting, describeUnknownValue, hasKnownParents, isCountable } from "./environment.ts"
 import { noteImageExits, setsUpTls } from "./image-exits.ts"
 import { hasLoginFile, noteHeap, noteUnmountedFiles } from "./java-options.ts"
 import { readKafkaSettings } from "./kafka-images.ts"
@@ -101,9 +101,10 @@ export function readContainer(container: Container): ContainerServer | undefined
     reader.noteGap("voters", `${opaque} may also change the quorum. To state its size, add --controllers N`, container)
   noteIgnored(reader, last, kind)
   const settings = [...last.values(), ...defaults].flatMap((draft) => keepKnown(reader, draft))
-  const settled = (name: string) => settings.find((setting) => setting.name === name)?.value
+  const folderOf = (name: string): string | undefined => readFolders(reader, last.get(name))
   const folders =
-    kind === "broker" ? (settled("log.dirs") ?? settled("log.dir") ?? "/tmp/kafka-logs") : settled("dataDir")
+    kind === "broker" ? (folderOf("log.dirs") ?? folderOf("log.dir") ?? "/tmp/kafka-logs") : folderOf("dataDir")
+  const logFolder = kind === "broker" ? undefined : folderOf("dataLogDir")
   const data = kind === "broker" ? (last.get("log.dirs") ?? last.get("log.dir")) : last.get("dataDir")
   const isMoved = edited.has("log.dirs") || edited.has("log.dir")
   // Whether the image of Apache or Confluent starts the server with its own script.
@@ -119,7 +120,7 @@ export function readContainer(container: Container): ContainerServer | undefined
   if (isStock && opaque === undefined) noteUnmountedFiles(reader, last)
   if (isStock && opaque === undefined && kind === "broker") noteImageExits(reader)
   noteHeap(reader, last)
-  const metadataFolder = kind === "broker" ? settled("metadata.log.dir") : undefined
+  const metadataFolder = kind === "broker" ? folderOf("metadata.log.dir") : undefined
   const unknown = [...edited, ...[...last.values()].flatMap(({ name, isUnknown }) => (isUnknown ? name : []))]
   // Whether all sources of the settings were read. Only then does the server get `unknownSettings`.
   const isRead = opaque === undefined && !reader.notes.some(({ gap }) => gap === "settings" || gap === "unset")
@@ -134,9 +135,7 @@ export function readContainer(container: Container): ContainerServer | undefined
       ...(isRead && kind === "broker" && describeStartup(reader, start, isPlain === true, unknown, settings)),
     },
     ...(value !== undefined && { version: { name: "image", value, ...reader.place } }),
-    dataFolders: [folders?.split(",") ?? [], settled("dataLogDir") ?? metadataFolder ?? []]
-      .flat()
-      .map((folder) => folder.trim()),
+    dataFolders: [folders?.split(",") ?? [], logFolder ?? metadataFolder ?? []].flat().map((folder) => folder.trim()),
     isDataSure,
     idFiles: kind === "broker" ? listServerFiles(reader, path) : listMyIdFiles(folders),
     topics: kind === "broker" ? readCreatedTopics(reader) : [],
@@ -197,6 +196,16 @@ function listServerFiles({ searched, image }: ContainerReader, argument?: string
 
 const listMyIdFiles = (dataDir?: string): readonly string[] | undefined =>
   dataDir === undefined ? undefined : [`${dataDir}/myid`]
+
+/** The value of a setting that names data folders. One whose volume is unknown prevents a ✓, because it may be in memory. */
+function readFolders(reader: ContainerReader, draft: DraftSetting | undefined): string | undefined {
+  if (draft === undefined) return undefined
+  if (!draft.isUnknown || hasKnownParents(draft.value)) return draft.value.trim() || undefined
+  const { name, written = name } = draft
+  const says = `the files do not show the value of ${written}, so the data may not outlive a restart. Set a literal value`
+  reader.noteAbout([written], "unseen", says, draft)
+  return undefined
+}
 
 /** A setting with a known value. A list of addresses is kept if only hosts or ports in it are unknown. */
 function keepKnown(reader: ContainerReader, { isUnknown, edit, ...setting }: DraftSetting): readonly InputSetting[] {

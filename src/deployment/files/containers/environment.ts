@@ -38,9 +38,16 @@ export const propertyOf = (variable: ContainerVariable): DraftSetting | undefine
 /** Whether the length of a list of addresses is known, though variables without a value stand for parts of it. */
 export function isCountable(addresses: string): boolean {
   const masked = addresses.replaceAll(/\$\{\w+\}|\$\(\w+\)|\$\w+/g, "?")
-  // One variable alone may be a whole list.
-  return masked.includes("?") && !/[$`{]/.test(masked) && /[:@=,;]/.test(masked)
+  // A variable in the place of a whole address may be a list itself.
+  return masked.includes("?") && !/[$`{]/.test(masked) && /[:@=,;]/.test(masked) && !/(^|[, ])\?+([, ]|$)/.test(masked)
 }
+
+/** Whether each of these folders lies below a known one, as `/data/${ID}` does. That shows its volume. */
+export const hasKnownParents = (folders: string): boolean =>
+  folders.split(",").every((folder) => /^\s*\/[\w.-]+\//.test(folder))
+
+/** Whether a variable stands for a part of a folder. Two servers with such a path may still have different folders. */
+export const isPartlyKnown = (folder: string): boolean => /[$`{]/.test(folder)
 
 /** The note for a setting whose value is unknown. */
 export const describeUnknownValue = (written: string): string =>

@@ -2,6 +2,7 @@
 
 import { posix } from "node:path"
 import { type ContainerImage, listImageVolumes, parseImage } from "../../../formats/spec/images.ts"
+import { isPartlyKnown } from "../containers/environment.ts"
 import { readTopicSetup } from "../containers/setup-commands.ts"
 import {
   type ConfiguredProcess,
@@ -217,7 +218,7 @@ function describeStartup(
   edited: readonly InputNote[],
 ): Partial<ConfiguredProcess> {
   const known = startup?.unknownSettings
-  const isOpen = known === undefined || pod.notes.some(({ gap }) => gap === "settings" || gap === "unset")
+  const isOpen = known === undefined || hasUnreadSource(pod.notes)
   const written =
     pod.initContainers.length > 0 ? [...connectionSettings, ...edited.flatMap(({ names = [] }) => names)] : []
   return {
@@ -227,6 +228,9 @@ function describeStartup(
   }
 }
 
+const hasUnreadSource = (notes: readonly InputNote[]): boolean =>
+  notes.some(({ gap }) => gap === "settings" || gap === "unset")
+
 function describeStorage({ resource, pod, container, contained }: WorkloadServer): Partial<ConfiguredProcess> {
   const mounts = contained.dataFolders.map((folder) => pod.volumes.mountAt(container, folder))
   const isKnown =
@@ -234,7 +238,7 @@ function describeStorage({ resource, pod, container, contained }: WorkloadServer
   const storage = contained.dataFolders.flatMap((folder, index) => {
     const mount = mounts[index]
     const claim = mount && pod.volumes.sharedClaimOf(mount)
-    if (!isKnown || !mount || !claim) return []
+    if (!isKnown || !mount || !claim || isPartlyKnown(folder)) return []
     return {
       ...locationOf(claim),
       name: posix.join(resource.namespace ?? "", `${claim.text}`, pathInVolume(mount, folder)),
@@ -263,12 +267,12 @@ function ephemeralOf(server: WorkloadServer, inventory: ResourceInventory): Inpu
   if (!volumes.mountsOf(container).some((mount) => volumes.isLasting(mount))) return at
   if (lost === undefined) return findHiddenMount(server, parseImage(image?.text ?? ""), inventory)
   // Whether a script or a variable may move the data to another folder than the one that was read.
-  const isHidden = /log[._]dirs?\b|data_?dir/i.test(
-    [pod.scriptOf(container), ...variables.map(({ name }) => name)].join(" "),
-  )
+  const isHidden =
+    hasUnreadSource(pod.notes) ||
+    /log[._]dirs?\b|data_?dir/i.test([pod.scriptOf(container), ...variables.map(({ name }) => name)].join(" "))
   const isSure =
     contained.isDataSure ||
-    lost === contained.metadataFolder ||
+    (lost === contained.metadataFolder && !isPartlyKnown(lost)) ||
     (!isHidden && parseImage(image?.text ?? "").family !== "unknown")
   if (isSure) inventory.note(at, `the data is in ${lost}, which is on none of the pod's persistent volumes`)
   else {
